@@ -28,7 +28,7 @@ COPY lists lists
 RUN --mount=type=secret,id=npm_ca \
     if [ -s /run/secrets/npm_ca ]; then export npm_config_cafile=/run/secrets/npm_ca; fi; \
     node scripts/build.mjs && npm prune --omit=dev --ignore-scripts --no-audit --no-fund \
- && rm -rf node_modules/typescript node_modules/@typescript node_modules/esbuild node_modules/@esbuild node_modules/idiomorph
+ && rm -rf node_modules/esbuild node_modules/@esbuild node_modules/idiomorph
 
 FROM debian:trixie-slim AS runtime
 COPY --from=node /usr/local/bin/node /usr/local/bin/node
@@ -40,6 +40,8 @@ RUN apt-get update && apt-get install -y --no-install-recommends tcpdump iproute
 FROM runtime AS web
 # Without these settings and the flags below the server works, and grows: glibc keeps the 19 MB of a password hash once for each
 # thread that ever made one, and V8 lets its heap become several times what is in use. Large pages, as in small ones a hash takes longer.
+# V8 also comes to put what a page is made of where only a long collection takes it away again: a page would cost two thirds more.
+# And it shares the work of collections among threads, which for a heap this small costs more than the work.
 ENV NODE_ENV=production MALLOC_ARENA_MAX=1 MALLOC_MMAP_THRESHOLD_=8388608 GLIBC_TUNABLES=glibc.malloc.hugetlb=1
 WORKDIR /app
 COPY --from=build /app/package.json ./
@@ -50,7 +52,7 @@ COPY --from=build /app/views views
 COPY --from=build /app/dist dist
 USER nobody
 EXPOSE 5000
-CMD ["node", "--max-semi-space-size=8", "--heap-growing-percent=30", "dist/cli.js", "serve"]
+CMD ["node", "--max-semi-space-size=8", "--heap-growing-percent=30", "--no-allocation-site-pretenuring", "--single-threaded-gc", "dist/cli.js", "serve"]
 
 # The same as a later release, with migrations of its own: the lab rolls it out beside this one.
 FROM web AS web-next
@@ -68,4 +70,4 @@ RUN apt-get update && apt-get install -y --no-install-recommends glusterfs-clien
 COPY lab/images/shared/mount-storage lab/images/shared/deploy lab/images/shared/switch-release /usr/local/bin/
 COPY lab/images/shared/entrypoint.sh /usr/local/bin/entrypoint
 ENTRYPOINT ["entrypoint"]
-CMD ["node", "--max-semi-space-size=8", "--heap-growing-percent=30", "dist/cli.js", "serve"]
+CMD ["node", "--max-semi-space-size=8", "--heap-growing-percent=30", "--no-allocation-site-pretenuring", "--single-threaded-gc", "dist/cli.js", "serve"]

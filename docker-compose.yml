@@ -38,6 +38,8 @@ x-web-balancer: &web-balancer
   WATCH: ${WATCH:-process}
   ROUTER_ID: 11
   VIRTUAL_IP: ${LAB_NET:-172.30.1}.200
+  # Its certificate is for this one, too.
+  LAB_ADDRESS: ${LAB_ADDRESS:-127.0.0.1}
   # Where the report's configuration listens: its own address in experiment 1, the virtual one from experiment 2 on.
   BIND: ${LAB_NET:-172.30.1}.${SITE_OCTET:-200}
   BALANCE: ${BALANCE:-roundrobin}
@@ -77,7 +79,11 @@ x-app: &app
   DB_CONNECT_MS: ${DB_CONNECT_MS:-1000}
   SESSION_SECRET: ${SESSION_SECRET:-only-good-enough-for-the-lab}
   TRUST_PROXY: ${LAB_NET:-172.30.1}.0/24
+  # Browsers apply it to all ports of a name: after https://localhost:8443 they would refuse http://localhost:8080.
+  HSTS: "off"
   LOG_LEVEL: ${LOG_LEVEL:-info}
+  # Whoever watches the balancers reloads a page, and reads at its end who answered.
+  SERVER_LINE: "on"
   # All customers of a run, and of the runs after it, come from one address.
   SIGNUP_LIMIT: 10000
   LOGIN_LIMIT: 10000
@@ -92,6 +98,8 @@ x-mariadb: &mariadb
   <<: *host
   image: carrinho-mariadb
   pull_policy: never
+  # For the fault `mute`, which leads what the host sends astray.
+  cap_add: [NET_ADMIN]
   healthcheck:
     <<: *health
     test: ask 127.0.0.1 | grep -q ^phase=running && ask 127.0.0.1 | grep -q -e ^wsrep_local_state=4 -e ^wsrep_cluster_status=Disconnected
@@ -112,7 +120,7 @@ x-postgres: &postgres
   <<: *host
   image: carrinho-postgres
   pull_policy: never
-  # For the fault `slow-database`, which leads new connections to a relay.
+  # For the faults `slow-database`, which leads new connections to a relay, and `mute`.
   cap_add: [NET_ADMIN]
   healthcheck: { <<: *health, test: pg-ready }
 
@@ -234,6 +242,7 @@ services:
     profiles: [haproxy01]
     hostname: haproxy01
     environment: { <<: *web-balancer, OWN_IP: "${LAB_NET:-172.30.1}.183", STATE: MASTER, PRIORITY: 101, CHECK_INTERVAL: 1 }
+    volumes: [./lab/config:/etc/lab:ro, authority:/var/lib/lab]
     networks: { lab: { ipv4_address: "${LAB_NET:-172.30.1}.183" } }
 
   haproxy02:
@@ -241,6 +250,7 @@ services:
     profiles: [haproxy02]
     hostname: haproxy02
     environment: { <<: *web-balancer, OWN_IP: "${LAB_NET:-172.30.1}.184", STATE: BACKUP, PRIORITY: 100, CHECK_INTERVAL: 1 }
+    volumes: [./lab/config:/etc/lab:ro, authority:/var/lib/lab]
     networks: { lab: { ipv4_address: "${LAB_NET:-172.30.1}.184" } }
 
   haproxy03:
@@ -406,7 +416,7 @@ services:
     healthcheck: { <<: *health, test: node /lab/workload/get.ts $$SITE/health/live, interval: 10s }
     networks: { lab: { ipv4_address: "${LAB_NET:-172.30.1}.10" } }
 
-  # http://localhost:8080 and http://localhost:9999/stats (user haproxy, password haproxy)
+  # http://localhost:8080, https://localhost:8443 and http://localhost:9999/stats (user haproxy, password haproxy)
   door:
     <<: *host
     profiles: [door]
@@ -416,10 +426,12 @@ services:
     environment:
       HAPROXY_CONFIG: door.cfg
       SITE_IP: ${LAB_NET:-172.30.1}.${SITE_OCTET:-200}
-      WELCOME: "the site: http://localhost:${LAB_PORT:-8080} · HAProxy's statistics: http://localhost:${LAB_STATS_PORT:-9999}/stats (user haproxy, password haproxy)"
+      WELCOME: "the site: http://${LAB_ADDRESS:-localhost}:${LAB_PORT:-8080} · HAProxy's statistics: http://localhost:${LAB_STATS_PORT:-9999}/stats (user haproxy, password haproxy)"
     volumes: [./lab/config:/etc/lab:ro]
     ports:
-      - "127.0.0.1:${LAB_PORT:-8080}:8080"
+      # LAB_ADDRESS: this computer's own in a network, so that phones there reach the site.
+      - "${LAB_ADDRESS:-127.0.0.1}:${LAB_PORT:-8080}:8080"
+      - "${LAB_ADDRESS:-127.0.0.1}:${LAB_HTTPS_PORT:-8443}:8443"
       - "127.0.0.1:${LAB_STATS_PORT:-9999}:9999"
     healthcheck: { <<: *health, test: service haproxy status }
     networks: { lab: { ipv4_address: "${LAB_NET:-172.30.1}.5" } }
@@ -431,6 +443,8 @@ networks:
 
 # Each scenario keeps its own data: a node that was a single server must not join a cluster with it.
 volumes:
+  # That of HTTPS is the same for all, as phones trust it.
+  authority: { name: "${LAB_NAME:-carrinho}-authority" }
   mariadb01: { name: "${LAB_NAME:-carrinho}-${SCENARIO:-04}-mariadb01" }
   mariadb02: { name: "${LAB_NAME:-carrinho}-${SCENARIO:-04}-mariadb02" }
   pg01: { name: "${LAB_NAME:-carrinho}-${SCENARIO:-04}-pg01" }

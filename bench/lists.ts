@@ -2,7 +2,7 @@
  * `npm run bench -- lists`, or `lists mariadb`: on each database, in one run,
  * - a page, a tick and an addition beside a million items and 100,000 accounts of others, to the same without them;
  * - a list with 100,000 changes in its history, to a new one;
- * - a list of 2,000 items.
+ * - a list of as many items as it takes.
  * Requests go one after the other, and rounds alternate between the two that are compared. Processor time of web server and
  * database counts, as other work on the machine makes it little longer, while it makes everything else wait.
  */
@@ -14,6 +14,8 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 // @ts-expect-error: plain JavaScript, as npm test needs it before anything is installed
 import { startServers } from '../scripts/servers.mjs'
+import { SHOWN_ROWS } from '../src/features/items/shown-list.ts'
+import { MAX_ITEMS } from '../src/lists/item-schema.ts'
 import { type Clock, clockOf, usedSince } from './cpu.ts'
 import { figure, median, quantile, report } from './figures.ts'
 import { PASSWORD } from './fill.ts'
@@ -27,7 +29,6 @@ const CHANGES = Number(process.env.LISTS_CHANGES ?? 100_000)
 const ROUNDS = Number(process.env.BENCH_ROUNDS ?? 40)
 const WARM_UP = 5
 const REQUESTS = 12
-const LONG = 2000
 
 const ENGINES = ['sqlite', 'mariadb', 'postgres'] as const
 type Engine = (typeof ENGINES)[number]
@@ -104,7 +105,7 @@ async function side(engine: Engine, server: string | undefined, name: string, un
   undo.unshift(() => db.end())
   await db.addAccounts(SHORT, NEW - SHORT + 1)
   await fillList(db, SHORT, 20, 20)
-  await fillList(db, LONG_LIST, LONG, LONG)
+  await fillList(db, LONG_LIST, MAX_ITEMS, MAX_ITEMS)
   await fillList(db, OLD, 30, CHANGES)
   await fillList(db, NEW, 30, 60)
   // Somewhere to move items to.
@@ -288,7 +289,7 @@ async function measureLong(engine: Engine, side: Side): Promise<void> {
   const visitor = await visitorOf(side, LONG_LIST)
   for (const [what, path] of [
     ['the list page', '/carrinho/'],
-    ['its last page', '/carrinho/?pagina=4'],
+    ['its last page', `/carrinho/?pagina=${MAX_ITEMS / SHOWN_ROWS}`],
     ['as text', '/carrinho/texto'],
     ['to print', '/carrinho/imprimir'],
     ['to move items', '/carrinho/mover'],
@@ -303,7 +304,7 @@ async function measureLong(engine: Engine, side: Side): Promise<void> {
     const waits = costs.map(cost => cost.waitMs)
     const cpuMs = median(costs.map(cost => cost.cpuMs))
     report(
-      `${names[engine]}, ${figure(LONG)} items: ${what}`,
+      `${names[engine]}, ${figure(MAX_ITEMS)} items: ${what}`,
       `${figure(cpuMs)} ms (waiting: ${figure(median(waits))}, the slowest tenth from ${figure(quantile(waits, 0.9))} ms)`,
       'under 100 ms',
       cpuMs < 100

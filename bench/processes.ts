@@ -12,7 +12,12 @@ const SETTINGS = {
   MALLOC_MMAP_THRESHOLD_: '8388608',
   GLIBC_TUNABLES: 'glibc.malloc.hugetlb=1'
 }
-const FLAGS = ['--max-semi-space-size=8', '--heap-growing-percent=30']
+const FLAGS = [
+  '--max-semi-space-size=8',
+  '--heap-growing-percent=30',
+  '--no-allocation-site-pretenuring',
+  '--single-threaded-gc'
+]
 
 export interface Running {
   pid: number
@@ -27,15 +32,22 @@ export interface Running {
 /** Starts the web server that is built in `folder`, with the settings that the Dockerfile gives it, and waits until it is ready. */
 export async function start(env: Record<string, string>, folder = root): Promise<Running> {
   const port = await freePort()
+  return untilReady(port, '/health/ready', () =>
+    spawn(process.execPath, [...FLAGS, 'dist/cli.js', 'serve'], {
+      cwd: folder,
+      env: { ...process.env, ...SETTINGS, ...env, PORT: String(port), HOST: '127.0.0.1' },
+      stdio: ['ignore', 'ignore', 'inherit']
+    })
+  )
+}
+
+/** @param path answers with 200 once the server is ready */
+export async function untilReady(port: number, path: string, run: () => ChildProcess): Promise<Running> {
   const url = `http://127.0.0.1:${port}`
   const startedAt = performance.now()
-  const child: ChildProcess = spawn(process.execPath, [...FLAGS, 'dist/cli.js', 'serve'], {
-    cwd: folder,
-    env: { ...process.env, ...SETTINGS, ...env, PORT: String(port), HOST: '127.0.0.1' },
-    stdio: ['ignore', 'ignore', 'inherit']
-  })
+  const child = run()
   for (;;) {
-    const answer = await fetch(`${url}/health/ready`).catch(() => undefined)
+    const answer = await fetch(url + path).catch(() => undefined)
     await answer?.arrayBuffer()
     if (answer?.ok) break
     if (child.exitCode !== null || performance.now() - startedAt > START_MS) {

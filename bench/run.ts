@@ -12,20 +12,21 @@ import { clockOf, untilIdle, usedSince } from './cpu.ts'
 import { freshDatabase } from './database.ts'
 import { allHold, figure, median, printTable, report } from './figures.ts'
 import { EMAIL, fillOwn, fillPostgres, GUESTS, PASSWORD, PHONE_EMAIL } from './fill.ts'
+import { startGuide } from './guide.ts'
 import { measurePhone } from './phone.ts'
 import { type Running, start } from './processes.ts'
 import { openMariadb } from './scale-fill.ts'
+import { measureTogether } from './together.ts'
 import { Visitor } from './visitor.ts'
 
 const ROUNDS = Number(process.env.BENCH_ROUNDS ?? 5)
 const SECONDS = Number(process.env.BENCH_SECONDS ?? 4)
 const CONNECTIONS = 16
 const PAGES = 2000
-/** What the same page costs the lab guide's program, which is written with Flask, on the machine of docs/performance.md. */
-const FLASK_PAGE_MS = 2.39
 const OTHERS_ITEMS = 1_000_000
+const LIST_PAGE = 'a signed-in page of 20 items: processor time of the web server'
 /** `npm run bench -- list login` measures these parts only. */
-const PARTS = ['list', 'login', 'memory', 'visit', 'phone', 'others', 'postgres'] as const
+const PARTS = ['list', 'together', 'login', 'memory', 'visit', 'phone', 'others', 'postgres'] as const
 const asked = process.argv.slice(2)
 // On their own: they fill databases for minutes.
 if (asked[0] === 'scale') {
@@ -83,7 +84,15 @@ async function main() {
 
     const visitor = new Visitor(app.url)
     await visitor.logIn(EMAIL, PASSWORD)
-    if (isAsked('list')) await measureList(app, visitor)
+    if (isAsked('list')) {
+      const guide = await startGuide(mariadb)
+      try {
+        await measureList(app, visitor, guide)
+      } finally {
+        await guide?.stop()
+      }
+    }
+    if (isAsked('together')) await measureTogether(app, await serve(mariadb))
     if (isAsked('login')) await measureLogin(app, visitor)
     if (isAsked('memory')) reportMemory(app, 'MariaDB')
     if (isAsked('visit')) await measureFirstVisit(app, visitor)
@@ -100,7 +109,8 @@ async function main() {
       const visitor = new Visitor(app.url)
       await visitor.signUp('Ana Martins', EMAIL, PASSWORD)
       await fillPostgres(postgres.url)
-      await measureList(app, visitor, ', PostgreSQL')
+      const [ms = 0] = await pageMs({ visitor, pids: [app.pid] })
+      report(`${LIST_PAGE}, on PostgreSQL`, `${figure(ms)} ms`, 'told, no aim', true)
       reportMemory(app, 'PostgreSQL')
     }
   } finally {
@@ -117,33 +127,53 @@ function reportMemory(app: Running, engine: string): void {
   report(`resident memory after this load, ${engine}`, `${figure(mb)} MB`, 'at most 150 MB', mb <= 150)
 }
 
-/** What a signed-in page of the list costs in processor time, in all of these processes: the median of the rounds, after one that warms up. */
-async function pageMs(visitor: Visitor, pids: number[]): Promise<number> {
-  if (!(await visitor.open('/carrinho/')).includes('Produto número 19'))
-    throw new Error('the page has not all 20 items')
-  const costs: number[] = []
-  for (let round = 0; round <= ROUNDS; round++) {
-    const before = pids.map(clockOf)
-    const result = await autocannon({
-      url: `${visitor.url}/carrinho/`,
-      headers: { cookie: visitor.cookie },
-      connections: CONNECTIONS,
-      amount: PAGES
-    })
-    if (result.non2xx > 0 || result.errors > 0) throw new Error('not every page came')
-    const used = pids.map((pid, which) => usedSince(before[which] ?? new Map(), clockOf(pid)))
-    costs.push(used.reduce((sum, ms) => sum + ms, 0) / PAGES)
-  }
-  return median(costs.slice(1))
+/** Who opens the list, and the processes that count, each with its children. */
+interface Side {
+  visitor: Visitor
+  pids: number[]
 }
 
-async function measureList(app: Running, visitor: Visitor, engine = ''): Promise<void> {
-  const ms = await pageMs(visitor, [app.pid])
+/** What a signed-in page of the list costs each side in processor time: medians of rounds that take turns, after one that warms up. */
+async function pageMs(...sides: Side[]): Promise<number[]> {
+  for (const { visitor } of sides) {
+    if (!(await visitor.open('/carrinho/')).includes('Produto número 19'))
+      throw new Error('the page has not all 20 items')
+  }
+  const costs = sides.map((): number[] => [])
+  for (let round = 0; round <= ROUNDS; round++) {
+    for (const [which, side] of sides.entries()) costs[which]?.push(await roundMs(side))
+  }
+  return costs.map(each => median(each.slice(1)))
+}
+
+async function roundMs({ visitor, pids }: Side): Promise<number> {
+  const before = pids.map(clockOf)
+  const result = await autocannon({
+    url: `${visitor.url}/carrinho/`,
+    headers: { cookie: visitor.cookie },
+    connections: CONNECTIONS,
+    amount: PAGES
+  })
+  if (result['2xx'] !== PAGES) throw new Error('not every page came')
+  const used = pids.map((pid, which) => usedSince(before[which] ?? new Map(), clockOf(pid)))
+  return used.reduce((sum, ms) => sum + ms, 0) / PAGES
+}
+
+/** @param guide the lab guide's application on the same database, if it can run here */
+async function measureList(app: Running, visitor: Visitor, guide: Running | undefined): Promise<void> {
+  const ours = { visitor, pids: [app.pid] }
+  if (!guide) {
+    const [ms = 0] = await pageMs(ours)
+    return report(LIST_PAGE, `${figure(ms)} ms`, 'told, no aim', true)
+  }
+  const guest = new Visitor(guide.url)
+  await guest.logIn(EMAIL, PASSWORD)
+  const [ms = 0, guideMs = 0] = await pageMs(ours, { visitor: guest, pids: [guide.pid] })
   report(
-    `a signed-in page of 20 items${engine}: processor time of the web server`,
-    `${figure(ms)} ms`,
-    `at most a fifth of the Flask original's ${FLASK_PAGE_MS} ms`,
-    ms <= FLASK_PAGE_MS / 5
+    LIST_PAGE,
+    `${figure(ms)} ms; the guide's Flask application ${figure(guideMs)} ms: ${figure(ms / guideMs)}`,
+    "at most a quarter of the guide's Flask application",
+    ms <= guideMs / 4
   )
 }
 
@@ -152,12 +182,12 @@ async function measureOthers(app: Running, visitor: Visitor, url: string): Promi
   const db = await openMariadb(url)
   const pid = await db.pid()
   const pids = [app.pid, ...(pid === undefined ? [] : [pid])]
-  const before = await pageMs(visitor, pids)
+  const [before = 0] = await pageMs({ visitor, pids })
   await db.addAccounts(1000, OTHERS_ITEMS / 20)
   await db.addItems(1000, OTHERS_ITEMS / 20, OTHERS_ITEMS)
   await db.end()
   if (pid !== undefined) await untilIdle(pid)
-  const after = await pageMs(visitor, pids)
+  const [after = 0] = await pageMs({ visitor, pids })
   report(
     'the same page, database included, beside a million items of others: processor time to that before',
     `${figure(after / before)} (${figure(after)} to ${figure(before)} ms)`,

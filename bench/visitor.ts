@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto'
-import { type PageForm, readForms } from '../lab/workload/forms.ts'
+import { formsOfList, type PageForm } from '../lab/workload/forms.ts'
 
 /** What one person buys time and again. Some of it is on the list already and becomes more, so that no list grows long. */
 const THINGS = [
@@ -41,15 +41,16 @@ export class Visitor {
   async open(path: string): Promise<string> {
     const answer = await this.#fetch(path)
     const html = await answer.text()
-    this.csrfToken = /name="csrf_token" value="([^"]+)"/.exec(html)?.[1] ?? this.csrfToken
-    this.#form = readForms(html, true).find(({ id }) => id === 'add') ?? this.#form
+    this.csrfToken = /name="csrf_token"[^>]* value="([^"]+)"/.exec(html)?.[1] ?? this.csrfToken
+    this.#form = formsOfList(html, true).find(({ id }) => id === 'add') ?? this.#form
     return html
   }
 
   async logIn(email: string, password: string): Promise<void> {
     await this.open('/login')
     const answer = await this.#fetch('/login', { email, password })
-    if (answer.status !== 303) throw new Error(`login answered ${answer.status}`)
+    // The guide's application says 302, also to who may not in.
+    if (!answer.headers.get('location')?.includes('/carrinho')) throw new Error(`login answered ${answer.status}`)
     await this.open('/carrinho/')
   }
 

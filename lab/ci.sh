@@ -2,9 +2,8 @@
 # ci.sh [NN…]: engine up, images built, scenarios run for real, engine down again if this started it. Without names:
 # 01 to 08 whole, 09 short, and the faults of nothing-lost that have a figure once each. By hand, because too slow for each change:
 # nothing-lost as a whole (half an hour), nothing-lost-pg (a quarter; 08 has its main fault), stale-reads, and soak (an hour).
-# A scenario that fails is run once more, because the machine may be busy; not so where a write was lost, or anything else
-# that a shopper is promised (exit code 3). Exit 1 when one fails in the end; the others still run. Ends by itself within
-# LAB_CI_MINUTES.
+# Each runs once, with --short: the machine may be busy, so pauses are judged by three times their figure. Exit 1 when one fails; the
+# others still run. Ends by itself within LAB_CI_MINUTES.
 set -u
 
 # As one function: a shell reads its script as it runs, and this one may be edited meanwhile.
@@ -46,18 +45,7 @@ note_time images
 lab down --data
 
 # The runner heals and cleans up on TERM; KILL only when it does not.
-attempt() { timeout --foreground --kill-after=90 "$(left)" node --import ./scripts/typescript.mjs lab/cli.ts run "$@"; }
-run_scenario() {
-  case $1 in nothing-lost* | 09) set -- "$1" --short ;; esac
-  attempt "$@"
-  code=$?
-  [ $code = 0 ] || note_failures "$1"
-  [ $code = 1 ] && [ "$(left)" -gt 300 ] || return $code
-  echo "lab: scenario $1 failed and is run once more"
-  failures="$failures (and was run once more)"
-  again="$again $1"
-  attempt "$@" || { code=$?; note_failures "$1"; return $code; }
-}
+run_scenario() { timeout --foreground --kill-after=90 "$(left)" node --import ./scripts/typescript.mjs lab/cli.ts run "$1" --short; }
 # Told again at the very end, which is what is left of a long log.
 note_failures() {
   # With another LAB_NET or LAB_NAME the reports have a folder of their own.
@@ -69,18 +57,18 @@ note_failures() {
       .join("")' "$1" "$result" 2>/dev/null || printf '\nlab: %s left no report' "$1")"
 }
 
-passed=0 failed= again= failures=
+passed=0 failed= failures=
 for number in ${*:-01 02 03 04 05 06 07 08 09 nothing-lost}; do
   [ -e "lab/scenarios/$number.ts" ] || { echo "lab: there is no scenario $number"; failed="$failed $number"; continue; }
   [ "$(left)" -lt 60 ] && { echo "lab: no time left for scenario $number"; failed="$failed $number"; continue; }
-  if run_scenario "$number"; then passed=$((passed + 1)); else failed="$failed $number"; fi
+  if run_scenario "$number"; then passed=$((passed + 1)); else failed="$failed $number"; note_failures "$number"; fi
   note_time "$number"
 done
 lab report
 finish
 [ -z "$failures" ] || printf '%s\n' "$failures"
 echo "lab: seconds: $spent"
-echo "lab: $passed scenarios passed, run twice:${again:- none}, failed:${failed:- none}, in $(( $(date +%s) - began )) s"
+echo "lab: $passed scenarios passed, failed:${failed:- none}, in $(( $(date +%s) - began )) s"
 [ -z "$failed" ]
 }
 

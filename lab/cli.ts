@@ -4,6 +4,7 @@ import { faultKinds, parseFault } from './faults/index.ts'
 import { listenForInterrupt } from './interrupt.ts'
 import { Lab, ROOT_DIR } from './lab.ts'
 import { isHost } from './network.ts'
+import { describeHttps, publishedAt } from './published.ts'
 import { publishRuns, rewriteReport, writeOverview } from './report/files.ts'
 import { runScenario } from './run.ts'
 import { findScenario, scenarios } from './scenarios/index.ts'
@@ -13,7 +14,8 @@ const USAGE = `npm run lab -- COMMAND
   list                       the scenarios
   up NN                      starts scenario NN and waits until its site is ready
   run NN [--keep]            runs the experiment and writes its report; what it started it takes down again, unless --keep
-                             --times N: how often nothing-lost and 09 repeat each fault; --short: once, those with a figure;
+                             --times N: how often nothing-lost and 09 repeat each fault; --short: once, those with a figure,
+                             and in any scenario a pause may be three times as long as its figure;
                              --only TEXT: those whose name holds it; --minutes N: how long soak lasts
   down [--data]              takes the lab down; with --data its databases are emptied too
   report [NN] [--to FOLDER]  draws the report of the last run of NN again; without NN, all runs on one page, or as a
@@ -22,7 +24,9 @@ const USAGE = `npm run lab -- COMMAND
                              breaks hosts of the running lab and heals them: ${faultKinds.join(', ')}
 
   LAB_NET=192.168.1          other addresses, for a second lab or the report's own
-  LAB_PORT, LAB_STATS_PORT   other ports on this computer than 8080 and 9999
+  LAB_ADDRESS=192.168.1.20   this computer's own address, on which phones shall reach the site
+  LAB_PORT, LAB_HTTPS_PORT, LAB_STATS_PORT
+                             other ports on this computer than 8080, 8443 and 9999
   LAB_TIME_FACTOR=2          more patience on a slow machine`
 
 function takeOption(args: string[], name: string): string | undefined {
@@ -87,9 +91,10 @@ async function up(lab: Lab): Promise<number> {
     return 130
   }
   if (!lab.hosts.includes('door')) return 0
-  const { LAB_PORT = '8080', LAB_STATS_PORT = '9999' } = process.env
-  say(`the site: http://localhost:${LAB_PORT}`)
-  if (lab.hosts.includes('haproxy01')) say(`statistics: http://localhost:${LAB_STATS_PORT}/stats (haproxy, haproxy)`)
+  const { site, statistics } = publishedAt()
+  say(`the site: ${site}`)
+  if (lab.hosts.includes('haproxy01')) say(`statistics: ${statistics} (haproxy, haproxy)`)
+  if (lab.hasHttps) for (const line of describeHttps(lab.scenario)) say(line)
   return 0
 }
 

@@ -2,7 +2,7 @@ import { type Allowance, describeFailures, mayFail } from './checker/failures.ts
 import { checkLedger, provesMuch } from './checker/ledger.ts'
 import { checkNumbers } from './checker/numbers.ts'
 import { checkReads, describeReads } from './checker/reads.ts'
-import { countSessions, describeWrites } from './checker/tally.ts'
+import { countSessions, describeWrites, median } from './checker/tally.ts'
 import { findNodesWithAll, readNumbers } from './numbers.ts'
 import type { FaultRecord } from './report/result.ts'
 import type { Stage } from './stage.ts'
@@ -64,14 +64,15 @@ export async function claimNumbered(stage: Stage): Promise<void> {
 /** The application believes its balancers: which request this is, and that it came by HTTPS. A client must not say so in their place. */
 export async function claimForgeriesDropped(stage: Stage): Promise<void> {
   const forged = { 'X-Forwarded-Proto': 'https', 'X-Request-Id': 'forged', Forwarded: 'proto=https' }
-  const { status, headers } = await stage.lab.get('/whoami', { headers: forged })
-  const { 'x-request-id': id, 'strict-transport-security': transport } = headers
+  const { status, headers } = await stage.lab.get('/login', { accept: 'text/html', headers: forged })
+  const { 'x-request-id': id, 'set-cookie': cookies } = headers
+  const isHttps = /; Secure/i.test(String(cookies))
   stage.claim(
     'what a client says in the balancer’s name is not believed',
-    status === 200 && Boolean(id) && id !== forged['X-Request-Id'] && transport === undefined,
+    status === 200 && Boolean(id) && id !== forged['X-Request-Id'] && cookies !== undefined && !isHttps,
     `sent ${Object.entries(forged)
       .map(([name, value]) => `${name}: ${value}`)
-      .join(', ')}; the request was ${id}, ${transport === undefined ? 'not ' : ''}taken for HTTPS`
+      .join(', ')}; the request was ${id}, ${isHttps ? '' : 'not '}taken for HTTPS`
   )
 }
 
@@ -95,11 +96,18 @@ export function countDuring(stage: Stage, fault: FaultRecord): { ok: number; una
   return { ok, unanswered: touching.length - ok }
 }
 
+/**
+ * By how much a wait may be longer than its figure: with `--short`, as in CI, on machines that do other things too. What a
+ * shopper is promised, such as that no write is lost, has no such allowance.
+ */
+export const lenienceOf = ({ settings }: Stage): number => (settings.short ? 3 : 1)
+
 /** A database server's start, its recovery and its return to the group. */
 const SERVED_AGAIN_WITHIN_MS = 20_000
 
 export function claimTotalOutage(stage: Stage, fault: FaultRecord): void {
   const { ok, unanswered } = countDuring(stage, fault)
+  const limitMs = SERVED_AGAIN_WITHIN_MS * lenienceOf(stage)
   stage.claim(
     `${fault.name} is a total outage`,
     ok === 0 && unanswered > 0,
@@ -107,8 +115,8 @@ export function claimTotalOutage(stage: Stage, fault: FaultRecord): void {
   )
   stage.judgeAtEnd(() =>
     stage.claim(
-      `${fault.name}: it is over within ${SERVED_AGAIN_WITHIN_MS / 1000} s of the start of what died`,
-      fault.servedAgainMs !== null && fault.servedAgainMs < SERVED_AGAIN_WITHIN_MS,
+      `${fault.name}: it is over within ${limitMs / 1000} s of the start of what died`,
+      fault.servedAgainMs !== null && fault.servedAgainMs < limitMs,
       `a database's answer ${fault.servedAgainMs ?? '?'} ms after the start, a shopper waited ${fault.longestPauseMs ?? '?'} ms at most, the outage's length included`
     )
   )
@@ -131,6 +139,7 @@ export function claimSurvived(
 ): void {
   const faults = [fault].flat() as FaultRecord[]
   const [first] = faults as [FaultRecord]
+  const limitMs = withinMs * lenienceOf(stage)
   stage.judgeAtEnd(() => {
     const failures = faults.map(each => stage.failuresOf(each))
     const customers = new Set(stage.history.filter(line => line.who !== 'probe').map(line => line.who)).size
@@ -142,8 +151,8 @@ export function claimSurvived(
       longest('longestPauseMs')
     ]
     stage.claim(
-      `${what ?? first.name} is survived: no shopper waits ${withinMs / 1000} s, ${describeAllowance(allowed)}`,
-      Math.max(gap, databaseGap, pause) < withinMs &&
+      `${what ?? first.name} is survived: no shopper waits ${limitMs / 1000} s, ${describeAllowance(allowed)}`,
+      Math.max(gap, databaseGap, pause) < limitMs &&
         mayFail(
           allowed,
           failures.flat(),
@@ -166,15 +175,33 @@ const describeAllowance = (allowed: Allowance): string =>
         ? 'no request fails but to a page that retries'
         : `at most ${allowed} requests fail`
 
+/** The site asks its database once a second. */
+const HEARD_WITHIN_MS = 2_000
+
+/** Whoever has a list open sees what others do there. */
+export function claimHeard(stage: Stage): void {
+  const limitMs = HEARD_WITHIN_MS * lenienceOf(stage)
+  const { checked, ms } = stage.measureHeard(limitMs)
+  const late = ms.filter(delay => delay > limitMs).length
+  stage.claim(
+    `while nothing is broken everybody else on a list hears of a change within ${limitMs / 1000} s`,
+    checked > 0 && late === 0,
+    checked > 0
+      ? `of ${checked} the half within ${median(ms)} ms, the last after ${ms.at(-1)} ms, ${late} later`
+      : 'none'
+  )
+}
+
 /** Nobody has to wait for it, nothing being broken: longer than a lost packet's second and a moment of a busy machine. */
 const CALM_WITHIN_MS = 2_500
 
 /** Outside of faults, changes of settings among it, shopping goes on. */
 export function claimCalm(stage: Stage): void {
   const { longestGapMs, longestDatabaseGapMs, longestPauseMs, atMs, failed } = stage.measureCalm()
-  const isShort = (ms: number | null) => ms !== null && ms < CALM_WITHIN_MS
+  const limitMs = CALM_WITHIN_MS * lenienceOf(stage)
+  const isShort = (ms: number | null) => ms !== null && ms < limitMs
   stage.claim(
-    `while nothing is broken no shopper waits ${CALM_WITHIN_MS / 1000} s, and no request fails`,
+    `while nothing is broken no shopper waits ${limitMs / 1000} s, and no request fails`,
     [longestGapMs, longestDatabaseGapMs, longestPauseMs].every(isShort) && failed.length === 0,
     `longest gap ${longestGapMs} ms, ${longestDatabaseGapMs} ms without a database, a shopper waited ${longestPauseMs} ms at most` +
       `${atMs === null ? '' : `, the longest of them ${((atMs - stage.startedAt) / 1000).toFixed(1)} s after the start`}; ${failed.length} requests failed (${describeFailures(failed)})`

@@ -7,6 +7,7 @@ import { fileURLToPath } from 'node:url'
 import { COMPOSE, HEALED, HEALTH_LOOK, SITE_READY } from './budgets.ts'
 import { CommandError, type CommandOptions, docker } from './docker.ts'
 import { DATABASE_VIRTUAL_OCTET, type Host, isHost, OCTETS, WEB_VIRTUAL_OCTET } from './network.ts'
+import { publishedAt } from './published.ts'
 import { waitFor } from './waiting.ts'
 
 export const LAB_DIR = dirname(fileURLToPath(import.meta.url))
@@ -30,6 +31,8 @@ export class Lab {
   readonly project: string
   readonly hosts: Host[]
   readonly siteOctet: number
+  /** The documents' own balancers speak plain HTTP alone. */
+  readonly hasHttps: boolean
   readonly #envFile: string
   readonly #env: Record<string, string>
 
@@ -45,6 +48,7 @@ export class Lab {
     this.#env = { LAB_NET: this.net, LAB_NAME: this.project, ...overrides }
     this.hosts = (variables.COMPOSE_PROFILES ?? '').split(',').filter(isHost)
     this.siteOctet = Number(variables.SITE_OCTET ?? WEB_VIRTUAL_OCTET)
+    this.hasHttps = this.hosts.includes('haproxy01') && variables.WEB_HAPROXY_CONFIG === undefined
   }
 
   get site(): string {
@@ -242,16 +246,13 @@ export class Lab {
 
   async #checkPorts(): Promise<void> {
     if (!this.hosts.includes('door')) return
-    for (const [variable, fallback] of [
-      ['LAB_PORT', 8080],
-      ['LAB_STATS_PORT', 9999]
-    ] as const) {
-      const port = Number(process.env[variable] ?? fallback)
-      if (!(await isFree(port))) {
-        throw new Error(
-          `port ${port} of this computer is already in use. Free it, or choose another: ${variable}=${port + 1}`
-        )
-      }
+    for (const { variable, port, address } of publishedAt().ports) {
+      const problem = await tryPort(port, address)
+      if (problem === 'EADDRNOTAVAIL') throw new Error(`LAB_ADDRESS: ${address} is no address of this computer`)
+      if (problem === undefined) continue
+      throw new Error(
+        `port ${port} of this computer is already in use. Free it, or choose another: ${variable}=${port + 1}`
+      )
     }
   }
 }
@@ -289,11 +290,12 @@ function healthCommand(host: Host): string[] | undefined {
   return ['true']
 }
 
-function isFree(port: number): Promise<boolean> {
+/** Why nobody can listen there; undefined: somebody can. */
+function tryPort(port: number, address: string): Promise<string | undefined> {
   return new Promise(resolve => {
     const server = createServer()
-    server.once('error', () => resolve(false))
-    server.listen(port, '127.0.0.1', () => server.close(() => resolve(true)))
+    server.once('error', ({ code }: NodeJS.ErrnoException) => resolve(code ?? 'unknown'))
+    server.listen(port, address, () => server.close(() => resolve(undefined)))
   })
 }
 

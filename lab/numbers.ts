@@ -7,7 +7,8 @@ const COUNTS = ['version', 'changes', 'numbers', 'first', 'last', 'came', 'went'
 
 /** How many items a change says it did this to, whichever database or program wrote it. */
 const times = (what: string) => {
-  const detail = "replace(coalesce(c.detail, ''), ' ', '')"
+  // What it did to a member is told alike.
+  const detail = "case when c.kind = 'member' then '' else replace(coalesce(c.detail, ''), ' ', '') end"
   return `coalesce(sum((char_length(${detail}) - char_length(replace(${detail}, '${what}', ''))) / ${what.length}), 0)`
 }
 

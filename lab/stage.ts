@@ -1,8 +1,6 @@
-import { createWriteStream } from 'node:fs'
 import { join } from 'node:path'
-import { createInterface } from 'node:readline'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { CUSTOMERS_READY, HEALED, STATE_REACHED, WORKLOAD_END } from './budgets.ts'
+import { HEALED, STATE_REACHED } from './budgets.ts'
 import { startCapture } from './capture.ts'
 import {
   type Calm,
@@ -10,15 +8,18 @@ import {
   findLongestPause,
   findUnrest,
   namesDatabaseNode,
-  type Span
+  type Span,
+  touches
 } from './checker/gaps.ts'
+import { type Delays, measureHeard } from './checker/heard.ts'
 import { countBy } from './checker/tally.ts'
+import { startCustomers } from './customers.ts'
 import type { Fault } from './faults/index.ts'
 import { type Lab, LOOK_EVERY_MS } from './lab.ts'
 import type { Host } from './network.ts'
 import type { Claim, FaultRecord, Figure, Table } from './report/result.ts'
-import { waitFor, within } from './waiting.ts'
-import type { Line, WorkloadOptions } from './workload/history.ts'
+import { waitFor } from './waiting.ts'
+import type { Heard, Line, WorkloadOptions } from './workload/history.ts'
 import type { FileLine } from './workload/storage.ts'
 
 /** The run was ended from outside, by Ctrl-C. */
@@ -70,6 +71,8 @@ export class Stage {
   /** Distinguishes this run's customers and items from earlier ones'. */
   readonly run = this.startedAt.toString(36)
   readonly history: Line[] = []
+  /** What open pages were told of changes, where several use a list. */
+  readonly heard: Heard[] = []
   /** Of scenarios with shared storage: what was written and read there. */
   readonly files: FileLine[] = []
   readonly faults: FaultRecord[] = []
@@ -198,43 +201,15 @@ export class Stage {
     this.progress(
       `workload: ${full.customers} customers${full.perList > 1 ? `, ${full.perList} on each list` : ''}, and a look at a list each ${full.probeEveryMs} ms, through ${full.site}`
     )
-    const child = this.lab.spawnIn('client', ['node', '/lab/workload/main.ts', JSON.stringify(full)])
-    const file = createWriteStream(join(this.dir, 'history.jsonl'), { flags: this.history.length > 0 ? 'a' : 'w' })
-    let complaints = ''
-    child.stderr?.on('data', chunk => {
-      complaints += chunk
-    })
-    const ended = new Promise<number | null>(resolve => child.on('close', resolve))
-    let markReady = () => {}
-    const ready = new Promise<void>(resolve => {
-      markReady = resolve
-    })
-    if (!child.stdout) throw new Error('the workload has no output')
-    const lines = createInterface({ input: child.stdout })
-    const linesRead = new Promise<void>(resolve => lines.once('close', resolve))
-    lines.on('line', text => {
-      const line = readLine(text)
-      if (!line) return
-      if ('ready' in line) return markReady()
-      this.history.push(line)
-      file.write(`${text}\n`)
+    const end = await startCustomers(this.lab, full, join(this.dir, 'history.jsonl'), line => {
+      if ('heard' in line) this.heard.push(line)
+      else this.history.push(line)
     })
     const showing = setInterval(() => this.#showProgress(), 5_000)
-    this.#endWorkload = async () => {
+    this.#endWorkload = () => {
       this.#endWorkload = undefined
       clearInterval(showing)
-      child.stdin?.end()
-      const code = await within(WORKLOAD_END, ended)
-      if (code === undefined) child.kill('SIGKILL')
-      else await linesRead
-      await new Promise<void>(resolve => file.end(() => resolve()))
-      if (code !== 0)
-        throw new Error(`the workload did not end well (${code ?? 'too slow'}): ${complaints.trim().slice(-500)}`)
-    }
-    const first = await within(CUSTOMERS_READY, Promise.race([ready.then(() => 'ready'), ended.then(() => 'ended')]))
-    if (first !== 'ready') {
-      await this.#endWorkload().catch(() => undefined)
-      throw new Error(`the customers could not sign in: ${complaints.trim().slice(-500) || 'no answer in time'}`)
+      return end()
     }
     this.#watched.push({ fromMs: Date.now(), toMs: Number.POSITIVE_INFINITY })
     return prefix
@@ -275,11 +250,20 @@ export class Stage {
 
   /** What the customers and the probe noticed while nothing was broken, settings that were changed meanwhile included. */
   measureCalm(): Calm {
-    const faults = this.faults.map(({ atMs, untilMs }) => ({
-      fromMs: this.startedAt + atMs,
-      toMs: this.startedAt + untilMs
-    }))
-    return findUnrest(this.history, this.#watched, faults)
+    return findUnrest(this.history, this.#watched, this.#faultSpans())
+  }
+
+  /** How soon others heard of a change while customers shopped, outside of a fault and as long after it. */
+  measureHeard(withinMs: number): Delays {
+    const faults = this.#faultSpans().map(({ fromMs, toMs }) => ({ fromMs, toMs: toMs + withinMs }))
+    const isCounted = (span: Span) =>
+      this.#watched.some(({ fromMs, toMs }) => fromMs <= span.fromMs && span.toMs <= toMs) &&
+      !faults.some(fault => touches(span, fault))
+    return measureHeard(this.history, this.heard, withinMs, isCounted)
+  }
+
+  #faultSpans(): Span[] {
+    return this.faults.map(({ atMs, untilMs }) => ({ fromMs: this.startedAt + atMs, toMs: this.startedAt + untilMs }))
   }
 
   /** The customers' failed requests that touch a fault. */
@@ -398,14 +382,5 @@ export class Stage {
     for (const { what, undo } of this.#cleanups) await attempt(what, undo)
     const hosts = [...this.#reconfigured]
     if (staysUp && hosts.length > 0) await attempt('settings', () => this.lab.reconfigure({}, hosts))
-  }
-}
-
-/** Undefined for what was cut off in the middle, because the client's machine went away: the workload's end says so. */
-function readLine(text: string): Line | { ready: true } | undefined {
-  try {
-    return JSON.parse(text) as Line | { ready: true }
-  } catch {
-    return undefined
   }
 }

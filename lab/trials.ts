@@ -10,7 +10,7 @@ import {
   describeWrites,
   median
 } from './checker/tally.ts'
-import { claimCalm, claimMuchCompared, claimNumbered } from './common-claims.ts'
+import { claimCalm, claimHeard, claimMuchCompared, claimNumbered, lenienceOf } from './common-claims.ts'
 import type { Fault } from './faults/index.ts'
 import { MachineWatch } from './machine-watch.ts'
 import type { Host } from './network.ts'
@@ -53,13 +53,10 @@ const CUSTOMERS = 20
 /** People who shop for one household. */
 const PER_LIST = 2
 const LISTS = CUSTOMERS / PER_LIST
-/** With the three requests of an action this makes about 100 requests/s of 20 customers. */
-const THINK_MS = 500
-/**
- * With fewer repetitions, as in CI, on machines that do other things too, a pause is judged by this multiple, and what disk and
- * processor stood still meanwhile does not count.
- */
-const LENIENCE = 3
+/** As in a supermarket with thick walls. */
+const LOST_SIGNAL = { everyMs: 60_000, maxMs: 30_000 }
+/** With the three requests of an action this makes about 50 requests/s of 20 customers; twice as many keep two processors busy. */
+const THINK_MS = 1_000
 
 /** @param betweenRounds awaited after each heal: what must be whole again before the next fault, besides the broken host */
 export async function runTrials(
@@ -83,9 +80,10 @@ export async function runTrials(
       stage.predict(`${index + 1} of ${chosen.length}: ${trial.row}. ${describeFigures(trial)}`)
       const outcome = await runTrial(stage, trial, times, watch, betweenRounds)
       outcomes.push(outcome)
-      judge(stage, outcome, times)
+      judge(stage, outcome)
     }
     claimCalm(stage)
+    claimHeard(stage)
     await claimNumbered(stage)
   } finally {
     watch.end()
@@ -103,7 +101,12 @@ async function runTrial(
   watch: MachineWatch,
   betweenRounds?: (stage: Stage) => Promise<unknown>
 ): Promise<Outcome> {
-  const prefix = await stage.startWorkload({ customers: CUSTOMERS, perList: PER_LIST, thinkMs: THINK_MS })
+  const prefix = await stage.startWorkload({
+    customers: CUSTOMERS,
+    perList: PER_LIST,
+    thinkMs: THINK_MS,
+    lostSignal: LOST_SIGNAL
+  })
   await stage.pause(2_000)
   // A fault strikes lists that really are in use everywhere, however slow the machine.
   const spreadBy = Date.now() + STATE_REACHED
@@ -145,8 +148,8 @@ function describeFigures({ failed, pauseMs, servingWithinMs }: Trial): string {
 
 const servingMs = (round: FaultRecord) => round.servedAgainMs ?? Number.POSITIVE_INFINITY
 
-function judge(stage: Stage, { trial, rounds, history }: Outcome, times: number): void {
-  const lenience = times < TIMES ? LENIENCE : 1
+function judge(stage: Stage, { trial, rounds, history }: Outcome): void {
+  const lenience = lenienceOf(stage)
   const { ledger, verdict, evidence } = checkLedger(history)
   const reads = checkReads(history)
   const { repeatedLogins } = countSessions(history)
@@ -210,7 +213,7 @@ function toTable(outcomes: readonly Outcome[]) {
   return {
     title: 'What a shopper noticed',
     note:
-      `Median / worst. ${CUSTOMERS} customers, ${PER_LIST} on each list, about 100 requests/s, and a look at a list every 20 ms, on one machine that runs all the hosts. ` +
+      `Median / worst. ${CUSTOMERS} customers, ${PER_LIST} on each list, about 50 requests/s, and a look at a list every 20 ms, on one machine that runs all the hosts. ` +
       'The last two columns are the longest waits of the machine itself meanwhile: a 4 KB write for the disk, a timer for a processor. ' +
       'It says what was tried and what was seen. It does not say what can never happen: see the notes on Galera.',
     head: [

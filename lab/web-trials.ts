@@ -2,10 +2,12 @@ import {
   crashHaproxy,
   cut,
   freeze,
+  jumpClock,
   kill,
   loseDatabase,
   nextRelease,
   nextReleaseServerFirst,
+  reloadHaproxy,
   rolling,
   stop,
   stopKeepalived
@@ -55,6 +57,7 @@ export const webTrials: readonly Trial[] = [
     // Longer than READY_GRACE_MS, and than a request may wait.
     holdMs: 12_000
   },
+  { row: 'web server: its clock 2 h ahead', host: web, fault: jumpClock, failed: 0 },
   { row: 'web balancer: kill -9', host: webBalancer, fault: kill, failed: 'in flight', pauseMs: 1_000 },
   {
     row: 'web balancer: its keepalived stopped',
@@ -76,6 +79,13 @@ export const webTrials: readonly Trial[] = [
     failed: 'in flight',
     // Nobody takes over: the address is back with HAProxy and then Keepalived on either.
     pauseMs: 3_000
+  },
+  {
+    row: 'web balancer: reloaded ten times in a row',
+    host: webBalancer,
+    fault: reloadHaproxy,
+    failed: 0,
+    holdMs: 0
   },
   { row: 'web balancer: graceful stop', host: webBalancer, fault: stop, failed: 'in flight', pauseMs: 1_000 },
   { row: 'web balancer: frozen', host: webBalancer, fault: freeze, failed: 'in flight' },

@@ -20,11 +20,6 @@ const root = dirname(dirname(fileURLToPath(import.meta.url)))
 const dist = join(root, 'dist')
 const stampFile = join(dist, '.stamp')
 const lockFile = join(dist, '.lock')
-const compiler = join(root, 'node_modules/typescript/bin/tsc')
-const { devDependencies } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
-const hasTypes = Object.keys(devDependencies).every(
-  name => !name.startsWith('@types/') || existsSync(join(root, 'node_modules', name))
-)
 
 const inputs = [
   'src',
@@ -34,11 +29,8 @@ const inputs = [
   'package.json',
   'scripts/build.mjs',
   'scripts/bundle.mjs',
-  'node_modules/typescript/package.json',
-  'node_modules/esbuild/package.json',
-  'node_modules/idiomorph/package.json',
-  'node_modules/typebox/package.json',
-  'node_modules/drizzle-orm/package.json'
+  // Tells the version of each package.
+  'node_modules/.package-lock.json'
 ]
 
 /** Every file under `path`, relative to `base`. Names that start with a dot are ours, not output. */
@@ -125,23 +117,13 @@ function publish(fresh) {
 }
 
 async function build() {
-  const { spawnSync } = await import('node:child_process')
+  const { bundle, bundlePrograms } = await import('./bundle.mjs')
   const fresh = join(dist, `.next-${process.pid}`)
   try {
-    const project = ['-p', join(root, 'src/tsconfig.json'), '--outDir', fresh, '--pretty', 'false']
-    // Without the development packages (`NODE_ENV=production npm install`) the same comes out, its types unchecked.
-    const args = [compiler, ...project, ...(hasTypes ? [] : ['--noCheck', '--types', ''])]
-    const compiled = spawnSync(process.execPath, args, { stdio: ['ignore', 2, 2] })
-    if (compiled.status !== 0) return compiled.status ?? 1
-    const { bundle, mergePackages } = await import('./bundle.mjs')
-    await mergePackages(
-      filesUnder(fresh).map(file => join(fresh, file)),
-      fresh
-    )
+    await bundlePrograms(root, fresh)
     chmodSync(join(fresh, 'cli.js'), 0o755)
     await bundle(root, join(fresh, 'static'))
     publish(fresh)
-    return 0
   } finally {
     rmSync(fresh, { recursive: true, force: true })
   }
@@ -150,10 +132,10 @@ async function build() {
 async function main() {
   let stamp = describeInputs()
   if (isUpToDate(stamp)) return 0
-  if (!existsSync(compiler)) {
+  if (!existsSync(join(root, 'node_modules/esbuild'))) {
     // An image holds what was built elsewhere.
     if (existsSync(join(dist, 'cli.js'))) return 0
-    console.error('There is no dist/ and no TypeScript to build it with. Run `npm install` first.')
+    console.error('There is no dist/ and no esbuild to make it with. Run `npm install` first.')
     return 1
   }
   await takeLock()
@@ -164,10 +146,10 @@ async function main() {
     for (const name of readdirSync(dist)) {
       if (name.startsWith('.next-')) rmSync(join(dist, name), { recursive: true, force: true })
     }
-    const status = await build()
+    await build()
     // The inputs as they were before: a file saved during the build makes the next run build again.
-    if (status === 0) writeFileSync(stampFile, stamp)
-    return status
+    writeFileSync(stampFile, stamp)
+    return 0
   } finally {
     rmSync(lockFile, { force: true })
   }

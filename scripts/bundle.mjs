@@ -33,42 +33,38 @@ const fetchedLater = names => ({
   }
 })
 
-/** Of hundreds of small files, which each start of a server would look up and read one by one. */
-const MERGED = ['typebox', 'drizzle-orm']
+/** Packages with native code, which is looked for beside them; two that others ask for, and go without; one that servers load late. */
+const LEFT_APART = ['argon2', '@photostructure/sqlite', 'sharp', 'pg-native', 'chokidar', 'openid-client']
 
-const isMerged = path => MERGED.some(name => path === name || path.startsWith(`${name}/`))
-const isOfMerged = file => MERGED.some(name => file.includes(`/node_modules/${name}/`))
-const namesMerged = new RegExp(`from '(?:${MERGED.join('|')})['/]`)
+/**
+ * What keeps its name from build to build: the command, the process that it starts for files, and what either loads only once
+ * it needs it, which may be after a build beside it; the others are asked for by tests and the lab.
+ */
+const NAMED = [
+  ...['cli', 'files/worker', 'files/picture', 'lists/formats/workbook'],
+  ...['server', 'open-store', 'config/config', 'store/events']
+]
 
-/** Puts what is used of the packages in MERGED into a few files beside ours, which stay as they are, each in its place. */
-export async function mergePackages(files, inDir) {
-  const texts = await Promise.all(files.map(file => readFile(file, 'utf8')))
-  await build({
-    absWorkingDir: inDir,
-    entryPoints: files.filter((_, index) => namesMerged.test(texts[index])),
-    outdir: inDir,
-    outbase: inDir,
-    allowOverwrite: true,
+/**
+ * Makes the programs of src/, with the packages that they use, into `toDir`. As a thousand files, each looked up and read by
+ * itself, they would take half as long again to start.
+ */
+export const bundlePrograms = (root, toDir) =>
+  build({
+    absWorkingDir: root,
+    entryPoints: NAMED.map(name => `src/${name}.ts`),
+    outdir: toDir,
+    entryNames: '[name]',
     bundle: true,
     splitting: true,
-    chunkNames: 'packages/[name]-[hash]',
     format: 'esm',
     platform: 'node',
     target: 'node20',
-    charset: 'utf8',
-    logLevel: 'warning',
-    plugins: [
-      {
-        name: 'all else stays where it is',
-        setup(build) {
-          build.onResolve({ filter: /./ }, ({ path, kind, importer }) =>
-            kind === 'entry-point' || isMerged(path) || isOfMerged(importer) ? undefined : { path, external: true }
-          )
-        }
-      }
-    ]
+    external: LEFT_APART,
+    // Older packages call it, and modules have none.
+    banner: { js: "import { createRequire } from 'node:module'; const require = createRequire(import.meta.url);" },
+    logLevel: 'warning'
   })
-}
 
 /**
  * Makes what browsers get, into an emptied `toDir`: a bundle of each script directly in web/ and each file of static/, under

@@ -1,5 +1,5 @@
 // Takes the pictures of docs/, from a server of its own with made-up data: node --import ./scripts/typescript.mjs scripts/screenshots.ts
-// `--cluster` takes those of /cluster only. CHROMIUM and HAPROXY name the programs where they are not `/usr/bin/chromium` and `haproxy`.
+// `--cluster` takes those of /cluster only, `--together` those of two phones, `--offline` those without a signal. CHROMIUM and HAPROXY name the programs where they are not `/usr/bin/chromium` and `haproxy`.
 
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { type Browser, type BrowserContextOptions, chromium, type Page } from 'playwright-core'
+import sharp from 'sharp'
 import { freePort } from './ports.mjs'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
@@ -44,14 +45,28 @@ async function untilReady(url: string, server: ChildProcess): Promise<void> {
   throw new Error('the server ended')
 }
 
-async function signUpAndFill(page: Page): Promise<void> {
+async function signUp(page: Page, name: string, email: string): Promise<void> {
   await page.goto('/signup')
-  await page.fill('[name=name]', 'Ana Sousa')
-  await page.fill('[name=email]', 'ana@exemplo.pt')
+  await page.fill('[name=name]', name)
+  await page.fill('[name=email]', email)
   await page.fill('[name=password]', 'uma frase curta')
   await page.click('main button')
-  await page.fill('[name=entry]', entries)
+  await page.locator('#quick').waitFor()
+}
+
+async function write(page: Page, text: string): Promise<void> {
+  await page.fill('[name=entry]', text)
   await page.click('#quick .send')
+  const last = text
+    .split('\n')
+    .at(-1)
+    ?.replace(/^\d+ | @.*/g, '')
+  await page.locator('#items .i', { hasText: last }).waitFor()
+}
+
+async function signUpAndFill(page: Page): Promise<void> {
+  await signUp(page, 'Ana Sousa', 'ana@exemplo.pt')
+  await write(page, entries)
   for (const name of ticked) await page.getByRole('checkbox', { name }).check()
   // Rows stay where they are for a while after a tick.
   await page.locator('.basket .i', { hasText: ticked[0] }).waitFor()
@@ -78,14 +93,103 @@ async function takeClusterPictures(browser: Browser, baseURL: string, frozen: Ch
   }
 }
 
+/** Two phones side by side: what is done on one of them, and what the other one shows. */
+async function takeTogetherPictures(browser: Browser, baseURL: string): Promise<void> {
+  const viewport = { width: 360, height: 740 }
+  const open = async (name: string, email: string) => {
+    const phone = await browser.newContext({ ...common, baseURL, viewport, isMobile: true, hasTouch: true })
+    const page = await phone.newPage()
+    await signUp(page, name, email)
+    return page
+  }
+  const [ines, rui] = [await open('Inês', 'ines@exemplo.pt'), await open('Rui', 'rui@exemplo.pt')]
+  const take = async (name: string) => {
+    const gap = 24
+    const size = { width: 2 * viewport.width + gap, height: viewport.height }
+    const screens = [await ines.screenshot(), await rui.screenshot()]
+    await sharp({ create: { ...size, channels: 4, background: '#0000' } })
+      .composite(screens.map((input, n) => ({ input, left: n * (viewport.width + gap), top: 0 })))
+      .png({ palette: true })
+      .toFile(join(docs, 'together', `${name}.png`))
+  }
+  mkdirSync(join(docs, 'together'), { recursive: true })
+
+  await write(ines, '2 Leite @Pingo Doce\nCafé @Pingo Doce\nArroz @Pingo Doce\n6 Pães @Padaria')
+  await ines.goto('/carrinho/partilhar')
+  await ines.click('#f-invite')
+  const link = await ines.locator('textarea').inputValue()
+  await rui.goto(new URL(link).pathname)
+  await take('1-invitation')
+
+  await rui.click('main form button')
+  await rui.locator('#items').waitFor()
+  await rui.reload()
+  await ines.goto('/carrinho/')
+  await write(ines, 'Fraldas @Farmácia')
+  await rui.locator('#items .i', { hasText: 'Fraldas' }).waitFor()
+  await take('2-seen')
+
+  await rui.getByRole('checkbox', { name: 'Leite' }).check()
+  await ines.locator('.done .i', { hasText: 'Leite' }).waitFor()
+  await ines.getByRole('checkbox', { name: 'Pães' }).check()
+  for (const page of [ines, rui]) {
+    await page.locator('.done li').nth(1).waitFor()
+    // The message is over the basket, and goes when it is tapped.
+    await page.locator('toast-region p').tap()
+  }
+  await take('3-basket')
+  for (const page of [ines, rui]) await page.context().close()
+}
+
+async function takeOfflinePictures(browser: Browser, baseURL: string): Promise<void> {
+  const viewport = { width: 360, height: 740 }
+  const phone = await browser.newContext({
+    ...common,
+    baseURL,
+    viewport,
+    deviceScaleFactor: 2,
+    isMobile: true,
+    hasTouch: true
+  })
+  const page = await phone.newPage()
+  const take = (name: string) => page.screenshot({ path: join(docs, 'offline', `${name}.png`) })
+  mkdirSync(join(docs, 'offline'), { recursive: true })
+  await signUp(page, 'Inês', 'ines.sem@exemplo.pt')
+  await write(page, '2 Leite @Pingo Doce\nCafé @Pingo Doce\nArroz @Pingo Doce\n6 Pães @Padaria')
+  // The worker keeps what the page needs.
+  await page.waitForFunction("caches.match('/sem-ligacao').then(kept => kept !== undefined)")
+  await page.reload()
+  await page.waitForLoadState('networkidle')
+
+  await phone.setOffline(true)
+  await page.reload()
+  for (const name of ['Leite', 'Café']) await page.getByRole('checkbox', { name }).check()
+  await page.fill('[name=entry]', 'pilhas')
+  await page.click('#quick .send')
+  await page.locator('.unsent').waitFor()
+  await page.locator('.done li').nth(1).waitFor()
+  await page.locator('toast-region p').tap()
+  await take('1-waiting')
+
+  await phone.setOffline(false)
+  await page.locator('outbox-state', { hasText: 'Guardadas' }).waitFor()
+  await page.locator('.unsent').waitFor({ state: 'detached' })
+  await take('2-sent')
+  await phone.close()
+}
+
 async function takePictures(url: string, balancer: string, second: ChildProcess): Promise<void> {
   const browser = await chromium.launch({
     executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium',
     args: ['--no-sandbox', '--disable-background-networking']
   })
   try {
+    if (process.argv.includes('--together')) return await takeTogetherPictures(browser, url)
+    if (process.argv.includes('--offline')) return await takeOfflinePictures(browser, url)
     await takeClusterPictures(browser, balancer, second)
     if (process.argv.includes('--cluster')) return
+    await takeTogetherPictures(browser, url)
+    await takeOfflinePictures(browser, url)
     const context = await browser.newContext({ ...common, baseURL: url })
     await signUpAndFill(await context.newPage())
     const storageState = await context.storageState()
@@ -115,6 +219,7 @@ function startServer(name: string, port: number): ChildProcess {
       PORT: String(port),
       DATA_DIR: dataDir,
       SERVER_NAME: name,
+      PUBLIC_URL: 'https://carrinho.example',
       DRAIN_MS: '0',
       LOG_LEVEL: 'error'
     },

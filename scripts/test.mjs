@@ -8,10 +8,10 @@
 //   npm test -- --servers                 only the servers, until Ctrl-C, for running single tests by hand
 
 import { spawn, spawnSync } from 'node:child_process'
-import { readdirSync, statSync } from 'node:fs'
-import { availableParallelism, constants } from 'node:os'
+import { mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { availableParallelism, constants, tmpdir } from 'node:os'
 import { dirname, join, relative } from 'node:path'
-import { fileURLToPath } from 'node:url'
+import { fileURLToPath, pathToFileURL } from 'node:url'
 import { all, startServers } from './servers.mjs'
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)))
@@ -33,7 +33,7 @@ const mustHaveAll = isAll && Boolean(process.env.CI)
 /** What runs for a second or two is done before faster code of it would be. */
 const UNHURRIED = ['--no-opt']
 
-const REPORTERS = ['spec', join(root, 'scripts/files-reporter.mjs')].flatMap(reporter => [
+const REPORTERS = ['spec', join(root, 'scripts/slowest-reporter.mjs')].flatMap(reporter => [
   `--test-reporter=${reporter}`,
   '--test-reporter-destination=stdout'
 ])
@@ -47,6 +47,26 @@ function testFiles(path) {
       if (statSync(full).isDirectory()) return testFiles(full)
       return name.endsWith('.test.ts') ? [full] : []
     })
+}
+
+/** Of one folder, which need the same modules: to load them takes a process longer than the tests of most files. */
+const FILES_OF_PROCESS = 8
+
+/** Files that import the given ones, some of a folder each, in a new folder. */
+function grouped(files) {
+  const folder = mkdtempSync(join(tmpdir(), 'carrinho-tests-'))
+  const groups = []
+  for (const file of files) {
+    const last = groups.at(-1)
+    if (last && last.length < FILES_OF_PROCESS && dirname(last[0]) === dirname(file)) last.push(file)
+    else groups.push([file])
+  }
+  const paths = groups.map((group, n) => {
+    const path = join(folder, `${n}.mjs`)
+    writeFileSync(path, group.map(file => `import '${pathToFileURL(join(root, file))}'\n`).join(''))
+    return path
+  })
+  return { paths, remove: () => rmSync(folder, { recursive: true }) }
 }
 
 /** Within this a second signal is the first one again: npm hands on what the terminal has already sent to everyone. */
@@ -125,7 +145,8 @@ async function main() {
       .flatMap(path => testFiles(path))
       .map(path => relative(root, path))
       .filter(path => !isQuick || path === FIRST_PAGES || !SLOW.some(folder => path.startsWith(`${folder}/`)))
-    const code = await runTests(files, env)
+    const { paths: run, remove } = isQuick ? grouped(files) : { paths: files, remove() {} }
+    const code = await runTests(run, env).finally(remove)
     reportMissing(missing)
     return code
   } finally {

@@ -10,7 +10,7 @@ const require = createRequire(import.meta.url)
 const cache = new URL('../node_modules/.cache/carrinho-typescript/', import.meta.url)
 mkdirSync(cache, { recursive: true })
 
-/** Packages of hundreds of files each, which every file of tests would read one by one: like the build, this makes a few of them. */
+/** Packages of hundreds of files each, which every file of tests would read one by one: this makes a few of them. */
 const MERGED = [
   'typebox',
   'drizzle-orm',

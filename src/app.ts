@@ -23,6 +23,7 @@ import { indexPage } from './features/home/pages.ts'
 import { listActions } from './features/items/actions-page.ts'
 import { itemsApi } from './features/items/api.ts'
 import { manyItemsApi } from './features/items/api-many.ts'
+import { guestPage } from './features/items/guest-page.ts'
 import { itemPage } from './features/items/item-page.ts'
 import { leavingList } from './features/items/leave-page.ts'
 import { listJson } from './features/items/list-json.ts'
@@ -34,52 +35,66 @@ import { listsPage } from './features/lists/lists-page.ts'
 import { movePage } from './features/lists/move-page.ts'
 import { listOptionsPage, listRestoring } from './features/lists/options-page.ts'
 import { printPage } from './features/lists/print-page.ts'
+import { liveStream } from './features/live/stream.ts'
+import { openIdAccountPage } from './features/openid/account-page.ts'
+import { openIdLogin } from './features/openid/login-pages.ts'
+import { openIdParts } from './features/openid/visit.ts'
 import { picturesApi } from './features/pictures/api.ts'
 import { picturesCopy, picturesPage } from './features/pictures/pages.ts'
+import { resetPages } from './features/reset/pages.ts'
 import { searchPage } from './features/search/pages.ts'
 import { searchRules } from './features/search/rules.ts'
+import { sharingApi } from './features/sharing/api.ts'
+import { invitationPage } from './features/sharing/invitation-page.ts'
+import { sharingPage } from './features/sharing/pages.ts'
 import { shopsApi } from './features/shops/api.ts'
 import { shopsPage } from './features/shops/pages.ts'
 import { suggestionsApi } from './features/suggestions/api.ts'
 import { suggestionsPage } from './features/suggestions/pages.ts'
 import { suggestionRules } from './features/suggestions/rules.ts'
+import { usualPage } from './features/suggestions/usual-page.ts'
 import { accountApi } from './features/tokens/api.ts'
-import { tokenSection, tokensPage } from './features/tokens/pages.ts'
+import { tokensPage } from './features/tokens/pages.ts'
+import { transferApi } from './features/transfer/api.ts'
+import { allListsFile, listFile } from './features/transfer/export-pages.ts'
+import { importPage, importUndo } from './features/transfer/import-page.ts'
 import type { Files } from './files/files.ts'
+import { lazySerializers } from './http/api/schemas.ts'
 import { answerProblem, api, isOfApi } from './http/api/scope.ts'
 import { assets, readAssetNames } from './http/assets.ts'
 import { csrf } from './http/csrf.ts'
-import { earlyAnswers } from './http/early-answers.ts'
 import { answerBarely, errorPages, failureLog } from './http/error-pages.ts'
-import { flashes } from './http/flash.ts'
 import { floodLog } from './http/flood-log.ts'
 import { forms, MAX_BODY_BYTES } from './http/forms.ts'
 import { knownBrowsers } from './http/known-browser.ts'
 import { languageChoice } from './http/language-choice.ts'
-import { rememberLastList } from './http/last-list.ts'
-import { listDoor, listPages } from './http/list-door.ts'
+import { listDoor, listPages, rememberLastList } from './http/list-door.ts'
 import { membersOnly } from './http/members.ts'
 import { type Metrics, metrics } from './http/metrics.ts'
 import { proxies } from './http/proxies.ts'
 import { requestIdOf, requestScope } from './http/request-scope.ts'
+import { flashes } from './http/respond.ts'
 import { SECURITY_HEADERS } from './http/security-headers.ts'
-import { lazySerializers } from './http/serialization.ts'
 import { session } from './http/session.ts'
 import { signOfLife } from './http/sign-of-life.ts'
+import { signupDoor } from './http/signup-door.ts'
 import { answerSocketError } from './http/socket-errors.ts'
 import { uploadRoom } from './http/uploads.ts'
 import { views } from './http/views.ts'
 import type { Lifecycle } from './lifecycle.ts'
+import { MAX_FILE } from './lists/formats/lists-in-file.ts'
 import { historyRules } from './lists/history.ts'
+import { importRules } from './lists/importing.ts'
 import { cartRules } from './lists/items.ts'
-import { withListeners } from './lists/listeners.ts'
 import { listRules } from './lists/lists.ts'
 import { MAX_SENT_MB } from './lists/pictures/hashes.ts'
 import { pictureRules } from './lists/pictures/rules.ts'
+import { sharingRules } from './lists/sharing.ts'
 import { shopRules } from './lists/shops/rules.ts'
+import { listWatcher } from './lists/watching.ts'
 import type { Store } from './open-store.ts'
 
-export interface AppParts {
+interface AppParts {
   config: Config
   lifecycle: Lifecycle
   store: Store
@@ -108,6 +123,8 @@ export async function buildApp({
     genReqId: requestIdOf(config.trustProxy),
     bodyLimit: MAX_BODY_BYTES,
     schemaController: lazySerializers,
+    // A machine on which all servers start at once, as after a power cut, is slow: that is no reason to end.
+    pluginTimeout: 0,
     requestTimeout: requestMs,
     connectionTimeout: readMs,
     // Node looks each half minute by itself, and so lets clients take that much longer.
@@ -139,7 +156,6 @@ export async function buildApp({
   // For programs: no session, no cookies, no pages.
   requestScope(app, { config, lifecycle, store, flood })
   signOfLife(app, { config, lifecycle })
-  earlyAnswers(app)
   const noteFailure = failureLog(flood)
   app.setErrorHandler(async (raw, request, reply) => {
     const error = noteFailure(raw, request)
@@ -161,14 +177,19 @@ export async function buildApp({
     flood('not learned', () => app.log.warn({ err: error }, 'the way through a shop could not be learned'))
   )
   app.addHook('onClose', () => shops.settled())
-  const changing = withListeners(store, [suggestions.listen, shops.listen], error =>
-    flood('listener failed', () => app.log.error({ err: error }, 'a change was made, and not everybody was told'))
-  )
-  const carts = cartRules(changing)
-  const lists = listRules(changing)
-  const pictures = pictureRules(changing, files)
+  for (const listener of [suggestions.listen, shops.listen]) {
+    store.changes.listen(listener, error =>
+      flood('listener failed', () => app.log.error({ err: error }, 'a change was made, and not everybody was told'))
+    )
+  }
+  const carts = cartRules(store)
+  const lists = listRules(store)
+  const importing = importRules(store, lists)
+  const fileRoom = uploadRoom({ bytes: MAX_FILE, heldBytes: 6 * MAX_FILE, ofAccount: 2 })
+  const sharing = sharingRules(store)
+  const pictures = pictureRules(store, files)
   const room = uploadRoom({ bytes: MAX_SENT_MB * MEGABYTE, heldBytes: 3 * MAX_SENT_MB * MEGABYTE, ofAccount: 2 })
-  const history = historyRules(changing)
+  const history = historyRules(store)
   const tokens = tokenRules(store, error => app.log.debug({ err: error }, 'the use of a token was not noted'))
 
   const describeApi = await api(app, {
@@ -182,6 +203,8 @@ export async function buildApp({
       manyItemsApi(programs, { carts, history })
       picturesApi(programs, { carts, pictures, history, room })
       listsApi(programs, { lists })
+      transferApi(programs, { carts, lists, importing, shops, room: fileRoom })
+      sharingApi(programs, { config, lists, sharing })
       shopsApi(programs, { carts, shops })
       historyApi(programs, { history, carts })
       suggestionsApi(programs, { suggestions })
@@ -211,9 +234,16 @@ export async function buildApp({
 
     indexPage(site)
     loginPage(site, { config, accounts })
-    signupPage(site, { config, accounts })
+    signupPage(site, { config, accounts, sharing })
     logoutPage(site)
+    const openId = openIdParts(config)
+    if (openId) await openIdLogin(site, { ...openId, accounts, maySignUp: signupDoor(config, sharing) })
+    await resetPages(site, { config, accounts })
+    await invitationPage(site, { sharing, isSignupOpen: config.signup === 'open' })
+    await guestPage(site, { carts, sharing })
     languageChoice(site)
+    const watcher = listWatcher(store, error => app.log.debug({ err: error }, 'lists were not looked at'))
+    liveStream(site, { lifecycle, tokens, watcher })
     apiPage(site, { describe: describeApi, limit: config.apiLimit })
     serverPage(site, { lifecycle, store })
     if (config.clusterPage) clusterPage(site, { config, lifecycle, store })
@@ -229,23 +259,31 @@ export async function buildApp({
         itemPage(pages, { carts, history, hasPictures: config.files !== undefined })
         await picturesPage(pages, { carts, pictures, room })
         listOptionsPage(pages, { lists })
+        sharingPage(pages, { config, lists, sharing })
         movePage(pages, { lists, carts })
         printPage(pages, { carts })
+        listFile(pages, { carts })
         historyPage(pages, { history, carts, lists, pictures })
+        usualPage(pages, { suggestions, shops, carts })
       })
       await members.register(async pages => {
         listDoor(pages)
         guideRemoval(pages, { carts, json })
         listRestoring(pages, { lists })
+        importUndo(pages, { importing })
       })
       listsPage(members, { lists, carts })
+      await importPage(members, { importing, shops, room: fileRoom })
+      allListsFile(members, { carts, lists })
       picturesCopy(members, { pictures })
       suggestionsPage(members, { suggestions, shops })
       shopsPage(members, { shops })
       accountPage(members, {
-        ...{ store, accounts, hasPictures: config.files !== undefined },
-        tokenSection: request => tokenSection({ tokens }, request)
+        ...{ store, accounts, tokens },
+        hasPictures: config.files !== undefined,
+        hasMail: config.mail !== undefined
       })
+      if (openId) openIdAccountPage(members, { ...openId, accounts })
       tokensPage(members, { tokens, accounts })
       searchPage(members, { search: searchRules(store) })
       accountDataPages(members, { accounts, data: accountDataRules(store) })

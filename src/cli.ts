@@ -63,6 +63,11 @@ user
     (await commands()).setPassword(email, await readPassword(options.passwordStdin))
   )
 
+user
+  .command('reset-link <email>')
+  .description('prints a link with which its owner sets a new password, once, within an hour')
+  .action(async (email: string) => (await commands()).makeResetLink(email))
+
 const token = program.command('token').description('personal tokens, with which programs use the API')
 
 token

@@ -84,6 +84,16 @@ export const setPassword = (email: string, password: string) =>
     print('the password is set, and the sessions of that account have ended')
   })
 
+/** Prints nothing but the link on standard output, for scripts. */
+export const makeResetLink = (email: string) =>
+  onSchema(async store => {
+    const token = await rulesOf(store).makeReset(store.begin(), email)
+    if (token === undefined) throw new Refusal(`there is no account with the e-mail ${email}`)
+    const { publicUrl } = readDatabaseConfig()
+    if (publicUrl === undefined) warn('PUBLIC_URL is not set: put the address of the site before this')
+    print(`${publicUrl ?? ''}/recuperar/${token}`)
+  })
+
 /** Prints nothing but the token, for scripts. */
 export const addToken = (email: string, { scope, name, days }: { scope: string; name: string; days: string }) =>
   onSchema(async store => {

@@ -1,7 +1,7 @@
-import type { MessageKey } from './i18n/index.ts'
+import type { MessageKey, Params } from './i18n/index.ts'
 
 /** What an error's page says: catalogue keys `<page>.title` and `<page>.text`. */
-export type ErrorPage =
+type ErrorPage =
   | 'csrf.expired'
   | 'csrf.origin'
   | 'csrf.cookies'
@@ -12,6 +12,9 @@ export type ErrorPage =
   | 'readOnly'
   | 'notFound'
   | 'listGone'
+  | 'notAllowed'
+  | 'linkReads'
+  | 'linkClosed'
   | 'methodNotAllowed'
   | 'tooLarge'
   | 'unsupportedMedia'
@@ -28,12 +31,14 @@ export class AppError extends Error {
   readonly retryAfterSeconds: number | undefined
   /** Of the answer, besides those that every answer has. */
   readonly headers: Readonly<Record<string, string>>
+  /** What its page names. */
+  readonly params: Params
 
   constructor(
     code: string,
     statusCode: number,
     page: ErrorPage,
-    options: ErrorOptions & { retryAfterSeconds?: number; headers?: Record<string, string> } = {}
+    options: ErrorOptions & { retryAfterSeconds?: number; headers?: Record<string, string>; params?: Params } = {}
   ) {
     super(code, options)
     this.name = 'AppError'
@@ -42,6 +47,7 @@ export class AppError extends Error {
     this.page = page
     this.retryAfterSeconds = options.retryAfterSeconds
     this.headers = options.headers ?? {}
+    this.params = options.params ?? {}
   }
 
   get title(): MessageKey {
@@ -99,6 +105,12 @@ export const notUtf8 = () => new AppError('not_utf8', 400, 'notUtf8')
 export const notFound = () => new AppError('not_found', 404, 'notFound')
 /** Deleted meanwhile, perhaps: said in the same words of what never was, and of what is another's. */
 export const listGone = () => new AppError('not_found', 404, 'listGone')
+/** On somebody else's list, by who may only read it, or is not its owner: `owner` can change that. */
+export const notAllowed = (owner: string) => new AppError('not_allowed', 403, 'notAllowed', { params: { owner } })
+/** The same to a guest, who is told nobody's name. */
+export const linkReads = () => new AppError('not_allowed', 403, 'linkReads')
+/** A guest's link that was revoked, or is past its end. */
+export const linkClosed = () => new AppError('link_closed', 410, 'linkClosed')
 export const methodNotAllowed = () => new AppError('method_not_allowed', 405, 'methodNotAllowed')
 
 /** All that is wrong with the configuration, a line a mistake. */

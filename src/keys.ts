@@ -1,4 +1,4 @@
-import { hash, randomBytes } from 'node:crypto'
+import { hash, randomUUID } from 'node:crypto'
 
 /** SHA-256 of the parts, told apart from each other, as 43 characters. */
 export function digest(...parts: (string | number)[]): string {
@@ -10,5 +10,5 @@ export function digest(...parts: (string | number)[]): string {
   return hash('sha256', text, 'base64url')
 }
 
-/** A new key of 22 characters, unguessable and for practical purposes unique. */
-export const newKey = (): string => randomBytes(16).toString('base64url')
+/** A new key of 22 characters, unguessable and for practical purposes unique. Node has the numbers for these ready, by the hundred. */
+export const newKey = (): string => Buffer.from(randomUUID().replaceAll('-', ''), 'hex').toString('base64url')

@@ -8,7 +8,7 @@ const FULL_AT_LEAST_MS = 3000
 /** How long a request waits for a database that has been silent for longer than a request may wait. */
 const DOWN_REQUEST_MS = 1000
 
-export interface Readiness {
+interface Readiness {
   ready: boolean
   /** `ready`, `starting` or `draining`, or `unavailable` for want of a database, or of room in it. */
   status: 'ready' | 'starting' | 'draining' | 'unavailable'
@@ -19,7 +19,7 @@ export interface Readiness {
  * What this server knows of its database: `heard` of a moment ago; silent, and `unclear` whether to the other servers, too;
  * silent to all that could be asked (`lost`); or there for another server, and not for this one (`elsewhere`).
  */
-export type DatabaseOutlook = 'heard' | 'unclear' | 'lost' | 'elsewhere'
+type DatabaseOutlook = 'heard' | 'unclear' | 'lost' | 'elsewhere'
 
 /** Who this web server is and in what state: made by server.ts, passed to whoever asks. */
 export class Lifecycle {
@@ -40,6 +40,8 @@ export class Lifecycle {
   #writer: string | undefined
   #outlook: DatabaseOutlook = 'heard'
   #elsewhere: string | undefined
+  /** No server had it, and it has not answered here since. A pgpool that takes a connection is heard, and may have no database. */
+  #wasLost = false
   readonly #onElsewhere: ((server: string, wasLost: boolean) => void)[] = []
   #address = ''
 
@@ -66,6 +68,7 @@ export class Lifecycle {
   }
 
   databaseAnswered(schema: SchemaVersion): void {
+    this.#wasLost = false
     this.#answeredAt = performance.now()
     this.#schema = schema
   }
@@ -155,10 +158,10 @@ export class Lifecycle {
   /** @param server the peer that has a database, while this one has none; undefined when none is known to */
   peersAnswered(server: string | undefined): void {
     const isNews = server !== undefined && this.#outlook !== 'elsewhere'
-    const wasLost = this.#outlook === 'lost'
+    this.#wasLost ||= server === undefined || this.#outlook === 'lost'
     this.#outlook = server === undefined ? 'lost' : 'elsewhere'
     this.#elsewhere = server
-    if (isNews) for (const listener of this.#onElsewhere) listener(server, wasLost)
+    if (isNews) for (const listener of this.#onElsewhere) listener(server, this.#wasLost)
   }
 
   /**

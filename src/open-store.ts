@@ -1,6 +1,8 @@
 import { belongingStore } from './accounts/data-queries.ts'
 import { loginFailureStore } from './accounts/login-failures.ts'
+import { openIdLoginStore } from './accounts/openid-queries.ts'
 import { accountStore } from './accounts/queries.ts'
+import { resetStore } from './accounts/reset-queries.ts'
 import { sessionStore } from './accounts/session-queries.ts'
 import { tryStorage } from './accounts/storage-trial.ts'
 import { tokenStore } from './accounts/tokens/queries.ts'
@@ -12,8 +14,10 @@ import { changeStore } from './lists/changes.ts'
 import { historyStore } from './lists/history-queries.ts'
 import { itemStore } from './lists/item-queries.ts'
 import { listStore } from './lists/list-queries.ts'
+import { memberStore } from './lists/member-queries.ts'
 import { pictureStore } from './lists/pictures/queries.ts'
 import { shopOrderStore } from './lists/shops/queries.ts'
+import { mailStore } from './mail/queries.ts'
 import { DbSession } from './store/db-session.ts'
 import type { Dialect } from './store/dialect.ts'
 import type { StoreEvents } from './store/events.ts'
@@ -57,6 +61,7 @@ export function storeOn(dialect: Dialect, { limits }: Pick<Config, 'limits'>, ev
     items: itemStore(),
     search: searchStore,
     lists: listStore,
+    members: memberStore,
     history: historyStore,
     pictures: pictureStore,
     sessions,
@@ -66,6 +71,9 @@ export function storeOn(dialect: Dialect, { limits }: Pick<Config, 'limits'>, ev
     loginFailures: loginFailureStore,
     servers: serverStore,
     tokens: tokenStore,
+    openIdLogins: openIdLoginStore,
+    resets: resetStore,
+    mails: mailStore,
     schema: schemaReader(dialect),
 
     /** Whether there is room to write, asked by writing. @see tryStorage */

@@ -17,6 +17,11 @@ const KEEP_CHANGES_MS = 365 * 24 * 60 * 60_000
 /** A server that says nothing for so long has ended; one that ends in order takes its row along. */
 const KEEP_SERVERS_MS = 60 * 60_000
 
+/** How long a link that is past its time is told from one that never was. */
+const KEEP_LINKS_MS = 30 * 24 * 60 * 60_000
+/** A mail that nobody has tried to send for so long is of a site that sends none any more. */
+const KEEP_MAILS_MS = 2 * 24 * 60 * 60_000
+
 /** What is past its time, and since when, in milliseconds since 1970. */
 export const overdue = (now: number): Record<Prunable, number> => ({
   sessions: now,
@@ -25,7 +30,9 @@ export const overdue = (now: number): Record<Prunable, number> => ({
   loginFailures: now - FAILURE_WINDOW_MS,
   servers: now - KEEP_SERVERS_MS,
   fileFolders: now - KEEP_SERVERS_MS,
-  tokens: now
+  tokens: now,
+  passwordResets: now - KEEP_LINKS_MS,
+  mails: now - KEEP_MAILS_MS
 })
 
 /** One round: small deletes with pauses, so that no other writer waits long. How many rows went. */

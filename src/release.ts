@@ -1,11 +1,13 @@
 import { readFileSync } from 'node:fs'
+import { fileURLToPath } from 'node:url'
 import compare from 'semver/functions/compare.js'
 import valid from 'semver/functions/valid.js'
 
+/** A file or folder that comes with this release, by its path from the top. src/ and the programs in dist/ are each one below. */
+export const releaseFile = (path: string): string => fileURLToPath(new URL(`../${path}`, import.meta.url))
+
 /** This release, as in `0.2.0`. */
-export const { version: release } = JSON.parse(readFileSync(new URL('../package.json', import.meta.url), 'utf8')) as {
-  version: string
-}
+export const { version: release } = JSON.parse(readFileSync(releaseFile('package.json'), 'utf8')) as { version: string }
 
 export const isRelease = (text: string): boolean => valid(text) !== null
 

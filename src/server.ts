@@ -13,7 +13,7 @@ import { createMetrics } from './http/metrics.ts'
 import { logStore } from './http/store-log.ts'
 import { Lifecycle } from './lifecycle.ts'
 import { watchFolder } from './lists/pictures/folder-watch.ts'
-import { openStore } from './open-store.ts'
+import { openStore, type Store } from './open-store.ts'
 import { startPruning } from './pruning.ts'
 import type { StoreEvents } from './store/events.ts'
 import { migrate } from './store/migrate.ts'
@@ -114,10 +114,12 @@ export async function openSite(config: Config, logStream: DestinationStream): Pr
     metrics.pruned.inc(pruned)
   })
 
+  const stopMailing = await startMail(config, { store, lifecycle, log: app.log })
+
   const close = async () => {
     stopMonitor()
     stopPruning()
-    await app.close()
+    await Promise.all([app.close(), stopMailing?.()])
     // Until here it served: whoever takes something away from the schema must see it.
     await peers.stop()
     await folderWatch?.stop()
@@ -173,6 +175,16 @@ export async function serve(config: Config): Promise<void> {
   }
   lifecycle.serving()
   process.stdout.write(`carrinho listens on ${urlOf(app.server.address() as AddressInfo)}\n`)
+}
+
+/** Loads what sends mails only where there is a mail server. */
+async function startMail(
+  { mail }: Config,
+  { store, lifecycle, log }: { store: Store; lifecycle: Lifecycle; log: FastifyBaseLogger }
+) {
+  if (!mail) return undefined
+  const { startMailing } = await import('./mail/sending.ts')
+  return startMailing({ store, lifecycle, mail, log: (level, about, message) => log[level](about, message) })
 }
 
 interface Described {

@@ -39,6 +39,7 @@ const rooms: [name: string, holds: RegExp][] = [
   ['app', /^app\.ts$/],
   ['features', /^features\//],
   ['http', /^http\//],
+  ['mail', /^mail\//],
   ['accounts', /^accounts\//],
   ['lists', /^lists\//],
   ['server state', /^(lifecycle|open-store)\.ts$/],
@@ -47,7 +48,7 @@ const rooms: [name: string, holds: RegExp][] = [
 ]
 /** What any room may use, and which uses no room itself. */
 const isShared = (path: string) =>
-  /^(config|i18n)\/|^features\/[\w-]+\/texts\.\w+\.ts$/.test(path) ||
+  /^(config|i18n)\/|^((features|lists)\/[\w-]+|mail)\/texts\.\w+\.ts$/.test(path) ||
   [
     'heartbeats.ts',
     'errors.ts',
@@ -56,8 +57,7 @@ const isShared = (path: string) =>
     'keys.ts',
     'login-key.ts',
     'release.ts',
-    'text.ts',
-    'text-fold.ts'
+    'text.ts'
   ].includes(path)
 
 /** The room's number from above; -1 for what is shared. */
@@ -172,10 +172,9 @@ describe('the house', () => {
   })
 
   test('finds the list of a request at one door', () => {
-    const doors = ['http/list-door.ts', 'http/last-list.ts']
     assert.deepEqual(
       offenders(file =>
-        !doors.includes(file.path) && /\bparams(?: as \{[^}]*|\.)\blist\b/.test(file.text) ? ['params.list'] : []
+        file.path !== 'http/list-door.ts' && /\bparams(?: as \{[^}]*|\.)\blist\b/.test(file.text) ? ['params.list'] : []
       ),
       []
     )
@@ -224,9 +223,10 @@ describe('the browser’s side', () => {
   /** The highest first: a script may import from its own floor and from those below. */
   const partOf = (path: string) => (dirname(path) === '.' ? path : (path.split('/')[0] ?? ''))
   const webFloors = [
-    ['app.ts', 'cluster.ts', 'shops.ts', 'pictures.ts', 'paper.ts'],
-    ['morph.ts', 'hints.ts'],
+    ['app.ts', 'cluster.ts', 'shops.ts', 'pictures.ts', 'paper.ts', 'usual.ts', 'email.ts', 'guest.ts', 'worker.ts'],
+    ['morph.ts', 'hints.ts', 'live.ts', 'earlier.ts'],
     ['elements', 'cluster'],
+    ['outbox'],
     ['shared']
   ]
   const webFloorOf = (path: string) => webFloors.findIndex(parts => parts.includes(partOf(path)))
@@ -248,10 +248,11 @@ describe('the browser’s side', () => {
   /** What is read alike on both sides. */
   const both = [
     'text.ts',
-    'text-fold.ts',
     'field-error.ts',
+    'login-key.ts',
     'i18n/times.ts',
-    ...['quantity', 'as-text'].map(it => `lists/${it}.ts`),
+    'accounts/email-doubt.ts',
+    ...['quantity', 'as-text', 'shop-field'].map(it => `lists/${it}.ts`),
     ...readdirSync(join(src, 'lists/quick-entry')).map(it => `lists/quick-entry/${it}`)
   ]
 

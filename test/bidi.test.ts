@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import fc from 'fast-check'
-import { readContent } from '../src/http/api/item-schema.ts'
+import { readContent } from '../src/http/api/items.ts'
 import { translator } from '../src/i18n/index.ts'
 import { entryForm, itemForm } from '../src/lists/item-schema.ts'
 import { listForm } from '../src/lists/list-schema.ts'
 import { readUnit } from '../src/lists/quantity.ts'
 import { readEntries } from '../src/lists/quick-entry/entries.ts'
-import { splitShops } from '../src/lists/quick-entry/shops.ts'
+import { splitShops } from '../src/lists/shop-field.ts'
 import { isolated, withoutUnseen } from '../src/text.ts'
 
 const turns = [...'\u202a\u202b\u202c\u202d\u202e\u2066\u2067\u2068\u2069']
@@ -50,12 +50,12 @@ describe('what turns the direction of text', () => {
   test('stays where letters from right to left need it, and they stand alone in a sentence', () => {
     const t = translator('pt')
     assert.equal(withoutUnseen('a\u200f\u200e\u061cb'), 'a\u200f\u200e\u061cb')
-    assert.equal(t('flash.added', { type: 'Pão' }), '«Pão» está na lista.')
+    assert.equal(t('flash.added', { type: 'Pão' }), 'Adicionado: Pão.')
     for (const type of ['חלב', 'حليب 2%', 'חלב (3', '7 لبن']) {
-      assert.equal(t('flash.added', { type }), `«\u2068${type}\u2069» está na lista.`)
+      assert.equal(t('flash.added', { type }), `Adicionado: \u2068${type}\u2069.`)
     }
     // As a row of the guide's application may have it.
-    assert.equal(t('flash.added', { type: '\u2069\u202eab' }), '«\u2068ab\u2069» está na lista.')
+    assert.equal(t('flash.added', { type: '\u2069\u202eab' }), 'Adicionado: \u2068ab\u2069.')
   })
 
   test('never reaches beyond the name, whatever it is', () => {

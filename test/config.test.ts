@@ -29,6 +29,40 @@ function mistakesOf(env: Env): string[] {
   return []
 }
 
+test('a provider to sign in with has all of its variables, or none, and its secret is told nobody', () => {
+  const whole = {
+    PUBLIC_URL: 'https://lista.example',
+    OIDC_ISSUER: 'https://id.example/realms/familia',
+    OIDC_CLIENT_ID: 'carrinho',
+    OIDC_CLIENT_SECRET: secret
+  }
+  const { openId } = readConfig(whole)
+  assert.deepEqual(openId, {
+    issuer: whole.OIDC_ISSUER,
+    clientId: 'carrinho',
+    clientSecret: secret,
+    name: 'id.example',
+    siteUrl: whole.PUBLIC_URL
+  })
+  assert.equal(readConfig({ ...whole, OIDC_NAME: 'Família' }).openId?.name, 'Família')
+  assert.equal(readConfig({}).openId, undefined)
+  assert.deepEqual(mistakesOf({ ...whole, OIDC_ISSUER: 'http://127.0.0.1:8080' }), [])
+  for (const name of Object.keys(whole)) {
+    const mistakes = mistakesOf({ ...whole, [name]: '' })
+    assert.deepEqual([mistakes.length, mistakes[0]?.startsWith(`${name}: missing`)], [1, true], mistakes.join())
+  }
+  for (const [name, wrong] of [
+    ['OIDC_ISSUER', 'http://id.example'],
+    ['OIDC_ISSUER', 'id.example'],
+    ['OIDC_ISSUER', `https://ana:${secret}@id.example`],
+    ['OIDC_NAME', 'x'.repeat(41)]
+  ] as const) {
+    const mistakes = mistakesOf({ ...whole, [name]: wrong })
+    assert.deepEqual([mistakes.length, mistakes[0]?.startsWith(`${name}: got`)], [1, true], mistakes.join())
+    assert.ok(!mistakes.join().includes(secret))
+  }
+})
+
 describe('a wrong value', () => {
   test('ends the start with 2 and one line per mistake, naming the variable', ownProcess, async t => {
     const DATA_DIR = await tempFolder(t)
@@ -69,6 +103,7 @@ describe('a wrong value', () => {
       ['API_LIMIT', ['0', '-1', '1000001', 'many'], ['1', '600', '1000000']],
       ['LOGIN_LIMIT', ['0', '-1', '10001', 'many'], ['1', '50', '10000']],
       ['CLUSTER_PAGE', ['yes', '0', 'open'], ['on', 'off', 'OFF']],
+      ['SERVER_LINE', ['yes', '1'], ['on', 'off']],
       ['LOG_LEVEL', ['verbose'], ['trace', 'silent', 'info']],
       [
         'TRUST_PROXY',
@@ -183,6 +218,7 @@ describe('without any variable', () => {
       port: config.port,
       signup: config.signup,
       clusterPage: config.clusterPage,
+      serverLine: config.serverLine,
       drainMs: config.drainMs,
       logLevel: config.logLevel,
       trustProxy: config.trustProxy,
@@ -194,6 +230,7 @@ describe('without any variable', () => {
       port: 5000,
       signup: 'open',
       clusterPage: true,
+      serverLine: false,
       drainMs: 3000,
       logLevel: 'info',
       trustProxy: [],
@@ -473,5 +510,56 @@ describe('DB_HOST', () => {
     ]) {
       assert.equal(mistakesOf({ DB_HOST: `${url}?${query}`, SESSION_SECRET: secret }).length, 1, query)
     }
+  })
+})
+
+describe('mail', () => {
+  const SMTP_URL = 'smtps://ana:hunter2-very-secret@mail.example'
+  const MAIL_FROM = 'carrinho <lista@example.org>'
+  const PUBLIC_URL = 'https://lista.example'
+  const mailOf = (env: Env) => readConfig({ SMTP_URL, MAIL_FROM, PUBLIC_URL, ...env }).mail
+
+  test('needs a server, a sender and the site’s address: each that is missing is a mistake', () => {
+    assert.equal(readConfig({ PUBLIC_URL }).mail, undefined)
+    const namesOf = (env: Env) => mistakesOf(env).map(line => line.split(':')[0])
+    assert.deepEqual(namesOf({ SMTP_URL }), ['MAIL_FROM', 'PUBLIC_URL'])
+    assert.deepEqual(namesOf({ MAIL_FROM, PUBLIC_URL }), ['SMTP_URL'])
+    assert.deepEqual(namesOf({ MAIL_FROM, SMTP_URL, PUBLIC_URL: 'lista.example' }), ['PUBLIC_URL'])
+  })
+
+  test('is sent by the server that the URL names, with its password as it was meant', () => {
+    const login = { user: 'ana', pass: 'hunter2-very-secret' }
+    assert.deepEqual(mailOf({})?.server, { host: 'mail.example', port: 465, secure: true, login })
+    const open = { secure: false, login: undefined }
+    assert.deepEqual(mailOf({ SMTP_URL: 'smtp://mail:25/' })?.server, { host: 'mail', port: 25, ...open })
+    assert.deepEqual(mailOf({ SMTP_URL: 'SMTP://[::1]' })?.server, { host: '::1', port: 587, ...open })
+    const coded = mailOf({ SMTP_URL: 'smtp://ana%40x.pt:p%2Fw%23%25@mail' })?.server.login
+    assert.deepEqual(coded, { user: 'ana@x.pt', pass: 'p/w#%' })
+  })
+
+  test('is refused where the URL or the sender are none, and never shows the password', () => {
+    const hidden = 'hunter2-very-secret'
+    for (const url of [
+      `ana:${hidden}@mail`,
+      `http://ana:${hidden}@mail`,
+      `smtp://ana:${hidden}#1@mail`,
+      `smtp://ana:${hidden}/1@mail`,
+      `smtp://ana:${hidden}%zz@mail`,
+      `smtp://ana:${hidden}@mail:99999`,
+      `smtp://ana:${hidden}@`,
+      `smtp://:${hidden}@mail`,
+      'smtp://ana@mail',
+      'smtp://mail:0'
+    ]) {
+      const mistakes = mistakesOf({ SMTP_URL: url, MAIL_FROM, PUBLIC_URL })
+      assert.equal(mistakes.length, 1, url)
+      assert.match(mistakes[0] ?? '', /^SMTP_URL: /)
+      assert.ok(!mistakes[0]?.includes('hunter2'), mistakes[0])
+    }
+    for (const from of ['carrinho', 'a@b, c@d', 'carrinho <a@b', 'a b@c', 'x\nBcc: a@b <c@d>']) {
+      assert.match(mistakesOf({ SMTP_URL, MAIL_FROM: from, PUBLIC_URL }).join('|'), /^MAIL_FROM: got [^|]*$/, from)
+    }
+    assert.deepEqual(mailOf({ MAIL_FROM: 'a@b.pt' })?.from, { name: '', address: 'a@b.pt' })
+    assert.deepEqual(mailOf({ MAIL_FROM: '"Lista, lda" <a@b.pt>' })?.from, { name: 'Lista, lda', address: 'a@b.pt' })
   })
 })

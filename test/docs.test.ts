@@ -77,10 +77,10 @@ describe('what is written down', () => {
   })
 
   test('docs/configuration.md has every command, and no other', () => {
-    const known = [...read('src/cli.ts').matchAll(/^(program|\w+)\n {2}\.command\('(\w+)/gm)].map(([, of, name]) =>
+    const known = [...read('src/cli.ts').matchAll(/^(program|\w+)\n {2}\.command\('([\w-]+)/gm)].map(([, of, name]) =>
       of === 'program' ? name : `${of} ${name}`
     )
-    const told = [...read('docs/configuration.md').matchAll(/^\| `npx carrinho ([a-z ]+?)(?: [[A-Z-].*)?`/gm)].map(
+    const told = [...read('docs/configuration.md').matchAll(/^\| `npx carrinho ([a-z -]+?)(?: [[A-Z-].*)?`/gm)].map(
       ([, name]) => name
     )
     assert.deepEqual(told.sort(), known.sort())

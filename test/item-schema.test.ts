@@ -4,8 +4,9 @@ import { join } from 'node:path'
 import { describe, test } from 'node:test'
 import Type from 'typebox'
 import { type Described, formOf, line, lines, whole } from '../src/fields.ts'
+import { translator } from '../src/i18n/index.ts'
 import { digest } from '../src/keys.ts'
-import { itemForm, itemSchema } from '../src/lists/item-schema.ts'
+import { entryForm, itemForm, itemSchema } from '../src/lists/item-schema.ts'
 import { items } from '../src/store/tables.ts'
 import { root } from './helper.ts'
 
@@ -19,6 +20,11 @@ const item: Record<string, string | number> = Object.fromEntries(
   Object.entries(itemSchema.properties).map(([key, { type }]) => [key, type === 'integer' ? 3 : `some ${key}`])
 )
 const formWith = (properties: Record<string, Described>) => formOf(Type.Object(properties))
+
+test('a field of an item says that it is optional where it may be left empty, and only there', () => {
+  for (const { label, limits } of Object.values(entryForm.fields))
+    assert.equal(translator('pt')(label).endsWith('(opcional)'), !limits.includes('required'), label)
+})
 
 describe('the digest of a key', () => {
   for (const [kind, { colour, values }] of Object.entries(colours)) {

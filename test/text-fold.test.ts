@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import fc from 'fast-check'
-import { fold } from '../src/text-fold.ts'
+import { fold } from '../src/text.ts'
 import { cases } from './helper/fast.ts'
 
 describe('a folded name', () => {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import fc from 'fast-check'
-import { isWholeToken, newToken } from '../src/accounts/tokens/token-text.ts'
+import { isWholeToken, newToken } from '../src/accounts/tokens/rules.ts'
 import { cases } from './helper/fast.ts'
 
 describe('a token', () => {

@@ -2,6 +2,10 @@
 declare module 'idiomorph' {
   export const Idiomorph: {
     /** Makes `oldNode` like `newNode`, and keeps what both have: elements, the focus, where it is scrolled to. */
-    morph(oldNode: Element, newNode: Element, options?: { morphStyle?: 'outerHTML' | 'innerHTML' }): unknown
+    morph(
+      oldNode: Element,
+      newNode: Element,
+      options?: { callbacks?: { beforeNodeRemoved?: (node: Node) => boolean } }
+    ): unknown
   }
 }

@@ -2,4 +2,7 @@
 
 import { Idiomorph } from 'idiomorph'
 
-export const { morph } = Idiomorph
+/** Keeps the panel under a row, which the server knows nothing of. */
+const callbacks = { beforeNodeRemoved: (node: Node) => !(node instanceof Element && node.matches('.panel')) }
+
+export const morph = (list: Element, fresh: Element): unknown => Idiomorph.morph(list, fresh, { callbacks })

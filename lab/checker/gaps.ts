@@ -16,7 +16,7 @@ export interface Span {
   toMs: number
 }
 
-const touches = (one: Span, other: Span) => one.toMs >= other.fromMs && one.fromMs <= other.toMs
+export const touches = (one: Span, other: Span) => one.toMs >= other.fromMs && one.fromMs <= other.toMs
 
 /** Every time between two good answers to the probe, and that after the last one if more were sent. Times are those at which answers arrived. */
 function listGaps(history: readonly Line[], isGood: (line: Line) => boolean): Gap[] {

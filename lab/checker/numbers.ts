@@ -71,8 +71,8 @@ export function checkNumbers(lists: readonly NumberedList[], history: readonly L
   }
 }
 
-/** Another tab had cleared, or changed, all that this one saw, or taken the item off: then no change is made. */
+/** Another tab had cleared, or changed, all that this one saw, or taken the item off, or added it: then no change is made. */
 const hadNothingToDo = ({ what, outcome, told }: Write) =>
-  outcome === 'ok' && (told.cleared?.length === 0 || (what === 'adjust' && told.missing === true))
+  outcome === 'ok' && (told.cleared?.length === 0 || ((what === 'adjust' || what === 'add') && told.missing === true))
 
 const isOfRun = (owner: string, run: string) => owner.endsWith(`.${run}@example.org`)

@@ -30,13 +30,15 @@ function takeBack(state: State, { before, after }: Effect): State | undefined {
 
 /** What a write may make of an item that is in `state`; nothing when its answer says otherwise. */
 function follow(write: Write, item: string, state: State, effects: ReadonlyMap<string, Effect>): State[] {
-  const { what, told } = write
-  if (told.missing) return state === null ? [null] : []
+  const { what, told, outcome } = write
   if (what === 'add') {
     const { quantity = 1_000 } = told
-    // What is still to buy becomes more; what was ticked is to buy again, as much as was asked for.
-    return [{ quantity: state === null || state.done ? quantity : state.quantity + quantity, done: false }]
+    const isToBuy = state !== null && !state.done
+    // What is still to buy stays as it is, and that is said; what was ticked is to buy again, as much as was asked for.
+    if (outcome === 'ok' && isToBuy !== (told.missing === true)) return []
+    return [isToBuy ? state : { quantity, done: false }]
   }
+  if (told.missing) return state === null ? [null] : []
   if (what === 'remove') return [null]
   if (what === 'undo') {
     const effect = effects.get(told.undoes ?? '')

@@ -60,10 +60,13 @@ const acknowledgedWrites = (history: readonly Line[]) => gatherWrites(history).f
 export const countWrites = (history: readonly Line[]): number => acknowledgedWrites(history).length
 
 /** `120 add, 60 tick, …`: writes that were acknowledged, by what they are. */
-export const describeWrites = (history: readonly Line[]): string =>
-  [...groupBy(acknowledgedWrites(history), ({ what }) => what)]
-    .map(([what, all]) => `${all.length} ${what}`)
-    .join(', ') || 'nothing'
+export function describeWrites(history: readonly Line[]): string {
+  const counts = [...groupBy(acknowledgedWrites(history), ({ what }) => what)].map(
+    ([what, all]) => `${all.length} ${what}`
+  )
+  const noted = history.filter(line => line.noted).length
+  return `${counts.join(', ') || 'nothing'}${noted > 0 ? ` (${noted} of them done without a signal)` : ''}`
+}
 
 /** Writes of which at least one attempt got no answer that tells whether it was done. */
 export function countUnanswered(history: readonly Line[]): number {

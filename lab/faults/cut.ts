@@ -3,7 +3,7 @@ import { areHealthy, type FaultKind } from './fault.ts'
 
 /**
  * The engine gives a host that comes back a new interface, eth1 and then eth2, whereas a cable goes back into the socket that it
- * came from, and Keepalived and pgpool look for their address there. Hosts that hold no address may not do it, and need not.
+ * came from, and Keepalived and pgpool look for their address there. Web servers may not do it, and need not.
  */
 const PLUG_INTO_ETH0 = `
   command -v ip >/dev/null || exit 0

@@ -1,3 +1,5 @@
+import type { ChildProcess } from 'node:child_process'
+import { text } from 'node:stream/consumers'
 import { HEALED, STATE_REACHED } from '../budgets.ts'
 import { docker } from '../docker.ts'
 import type { Lab } from '../lab.ts'
@@ -6,63 +8,81 @@ import { askPostgres, endSessionsOfPostgres, isPostgres } from '../postgres.ts'
 import { waitFor } from '../waiting.ts'
 import { areHealthy, type Fault } from './fault.ts'
 
+/** One node's. */
+interface ConnectionTable {
+  fill(lab: Lab): Promise<void>
+  /** @returns how many connections were refused for want of a place */
+  empty(lab: Lab): Promise<number>
+}
+
 /** max_connections of lab/config/mariadb. */
 const USUAL = 300
-/** max_connections of MariaDB while it lasts, and as many connections that do nothing. PostgreSQL cannot change it as it runs. */
+/** max_connections while it lasts: connections that do nothing, and the session by which the table is filled and emptied. */
 const FULL = 10
 
-const sql = (lab: Lab, host: Host, text: string) =>
-  lab.exec(host, ['mariadb', '--batch', '--skip-column-names', '--execute', text])
-
-/** Connections that were refused for want of a place: MariaDB counts since it started, PostgreSQL's log is read. */
-async function countRefused(lab: Lab, host: Host, since: Date): Promise<number> {
-  if (isPostgres(host)) {
-    const log = await docker(['logs', '--since', since.toISOString(), lab.container(host)], { withStderr: true })
-    return log.split('\n').filter(line => / carrinho .*(slots are reserved|too many clients)/.test(line)).length
+function tableOfMariadb(host: Host): ConnectionTable {
+  const countRefused =
+    "select variable_value from information_schema.global_status where variable_name = 'Aborted_connects';"
+  // Kept open: with no place free nobody gets in, not even to say that there are more.
+  let session: ChildProcess | undefined
+  let said: Promise<string> | undefined
+  return {
+    fill: async lab => {
+      session = lab.spawnIn(host, ['mariadb', '--batch', '--skip-column-names'])
+      session.on('error', () => undefined)
+      if (session.stdout) said = text(session.stdout)
+      const idle = '{ sleep 900 | mariadb --user=sst --password=sst; } >/dev/null 2>&1 &'
+      await lab.exec(host, ['sh', '-c', `for n in $(seq ${FULL - 1}); do ${idle} done`])
+      const count = "select count(*) from information_schema.processlist where user = 'sst'"
+      await waitFor(`idle connections on ${host}`, STATE_REACHED, async () => {
+        const connected = await lab.exec(host, ['mariadb', '--batch', '--skip-column-names', '--execute', count])
+        return Number(connected) === FULL - 1
+      })
+      session.stdin?.write(`${countRefused} set global max_connections = ${FULL}; kill user 'carrinho';\n`)
+      // The application makes a connection only when it has too few: with those to the other node it would not ask for one here.
+      for (const other of lab.hosts.filter(each => each !== host && each.startsWith('mariadb')))
+        await lab.exec(other, ['mariadb', '--execute', "kill user 'carrinho'"])
+    },
+    empty: async lab => {
+      session?.stdin?.end(`${countRefused} set global max_connections = ${USUAL};\n`)
+      const [before = 0, after = 0] = ((await said) ?? '').split('\n').map(Number)
+      await lab.exec(host, ['pkill', '-x', 'mariadb']).catch(() => '')
+      return after - before
+    }
   }
-  const row = await sql(lab, host, "show global status like 'Connection_errors_max_connections'")
-  return Number(row.trim().split(/\s+/)[1])
 }
 
-async function fill(lab: Lab, host: Host): Promise<void> {
-  if (!isPostgres(host)) {
-    const idle = '{ sleep 900 | mariadb --user=sst --password=sst; } >/dev/null 2>&1 &'
-    await lab.exec(host, ['sh', '-c', `for n in $(seq ${FULL}); do ${idle} done; sleep 1`])
-    await sql(lab, host, `set global max_connections = ${FULL}; kill user 'carrinho'`)
-    return
+function tableOfPostgres(host: Host): ConnectionTable {
+  let since = new Date()
+  return {
+    fill: async lab => {
+      since = new Date()
+      // Two hundred processes have to be made, which takes a busy machine half a minute.
+      lab.spawnIn(host, ['fill-connections']).on('error', () => undefined)
+      await waitFor(`a full connection table on ${host}`, HEALED, async () => {
+        // Whoever watches the host has places too: ordinary users are refused while no more than the reserved ones are free.
+        const left = await askPostgres(
+          lab,
+          host,
+          `select current_setting('max_connections')::int - current_setting('superuser_reserved_connections')::int - count(*)
+           from pg_stat_activity where backend_type = 'client backend' and pid <> pg_backend_pid()`
+        ).catch(() => '1')
+        return Number(left) <= 0
+      })
+      // Their places go to whoever asks first, which is seldom the application.
+      await waitFor(`the end of the sessions on ${host}`, STATE_REACHED, () =>
+        endSessionsOfPostgres(lab, host).then(
+          () => true,
+          () => false
+        )
+      )
+    },
+    empty: async lab => {
+      await lab.exec(host, ['pkill', '-f', '^/usr/bin/perl.*fill-connections']).catch(() => '')
+      const log = await docker(['logs', '--since', since.toISOString(), lab.container(host)], { withStderr: true })
+      return log.split('\n').filter(line => / carrinho .*(slots are reserved|too many clients)/.test(line)).length
+    }
   }
-  // Two hundred processes have to be made, which takes a busy machine half a minute.
-  lab.spawnIn(host, ['fill-connections']).on('error', () => undefined)
-  await waitFor(`a full connection table on ${host}`, HEALED, async () => {
-    // Whoever watches the host has places too: ordinary users are refused while no more than the reserved ones are free.
-    const left = await askPostgres(
-      lab,
-      host,
-      `select current_setting('max_connections')::int - current_setting('superuser_reserved_connections')::int - count(*)
-       from pg_stat_activity where backend_type = 'client backend' and pid <> pg_backend_pid()`
-    ).catch(() => '1')
-    return Number(left) <= 0
-  })
-  // Their places go to whoever asks first, which is seldom the application.
-  await waitFor(`the end of the sessions on ${host}`, STATE_REACHED, () =>
-    endSessionsOfPostgres(lab, host).then(
-      () => true,
-      () => false
-    )
-  )
-}
-
-async function empty(lab: Lab, host: Host): Promise<void> {
-  if (isPostgres(host)) {
-    await lab.exec(host, ['pkill', '-f', '^/usr/bin/perl.*fill-connections']).catch(() => '')
-    return
-  }
-  // With no place free nobody gets in, not even to say that there are more.
-  await lab.exec(host, ['pkill', '-x', 'mariadb']).catch(() => '')
-  await waitFor(`a place on ${host}`, STATE_REACHED, async () => {
-    const done = await sql(lab, host, `set global max_connections = ${USUAL}`).catch(() => undefined)
-    return done !== undefined
-  })
 }
 
 /**
@@ -72,28 +92,20 @@ async function empty(lab: Lab, host: Host): Promise<void> {
  * superusers; pgpools whose health checks find none of them free may vote the host out.
  */
 export const fullConnections = (...hosts: [Host, ...Host[]]): Fault => {
-  const before = new Map<Host, number>()
-  let since = new Date()
+  const tables = hosts.map(host => (isPostgres(host) ? tableOfPostgres(host) : tableOfMariadb(host)))
+  let refused: number[] = []
   return {
     name: `full connection table of ${hosts.join(' and ')}`,
     inject: async lab => {
-      since = new Date()
-      for (const host of hosts) {
-        before.set(host, await countRefused(lab, host, since))
-        await fill(lab, host)
-      }
+      for (const table of tables) await table.fill(lab)
     },
     heal: async lab => {
-      for (const host of hosts) await empty(lab, host)
+      refused = await Promise.all(tables.map(table => table.empty(lab)))
     },
     isHealed: lab => areHealthy(lab, hosts),
-    effect: async lab => {
-      const refused = await Promise.all(
-        hosts.map(async host => (await countRefused(lab, host, since)) - (before.get(host) ?? Number.POSITIVE_INFINITY))
-      )
-      return refused.every(count => count > 0)
+    effect: async () =>
+      refused.length > 0 && refused.every(count => count > 0)
         ? `connections refused for want of a place: ${refused.join(', ')}`
         : undefined
-    }
   }
 }

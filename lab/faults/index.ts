@@ -4,14 +4,19 @@ import { cut } from './cut.ts'
 import type { Fault } from './fault.ts'
 import { freeze } from './freeze.ts'
 import { fullConnections } from './full-connections.ts'
+import { jumpClock } from './jump-clock.ts'
 import { kill } from './kill.ts'
 import { loseDatabase } from './lose-database.ts'
 import { loseQuorum } from './lose-quorum.ts'
+import { mute } from './mute.ts'
 import { nextRelease, nextReleaseServerFirst } from './next-release.ts'
 import { oldSurvivor } from './old-survivor.ts'
 import { powerCut } from './power-cut.ts'
+import { reloadHaproxy } from './reload-haproxy.ts'
 import { rolling } from './rolling.ts'
+import { runOutOfMemory } from './run-out-of-memory.ts'
 import { slowDatabase } from './slow-database.ts'
+import { starve } from './starve.ts'
 import { stop } from './stop.ts'
 import { stopHaproxy } from './stop-haproxy.ts'
 import { stopKeepalived } from './stop-keepalived.ts'
@@ -23,15 +28,20 @@ export {
   cut,
   freeze,
   fullConnections,
+  jumpClock,
   kill,
   loseDatabase,
   loseQuorum,
+  mute,
   nextRelease,
   nextReleaseServerFirst,
   oldSurvivor,
   powerCut,
+  reloadHaproxy,
   rolling,
+  runOutOfMemory,
   slowDatabase,
+  starve,
   stop,
   stopHaproxy,
   stopKeepalived,
@@ -56,6 +66,11 @@ const KINDS: Readonly<Record<string, Kind>> = {
   'stop-keepalived': { hosts: 'one', on: /^(haproxy|apache)/, create: stopKeepalived },
   'slow-database': { hosts: 'some', on: /^(mariadb|pg0)/, create: slowDatabase },
   'full-connections': { hosts: 'some', on: /^(mariadb|pg0)/, create: fullConnections },
+  mute: { hosts: 'one', on: /^(mariadb|pg0)/, create: mute },
+  starve: { hosts: 'some', create: starve },
+  'run-out-of-memory': { hosts: 'some', on: /^(mariadb|pg0)/, create: runOutOfMemory },
+  'jump-clock': { hosts: 'some', on: /^web/, create: jumpClock },
+  'reload-haproxy': { hosts: 'some', on: /^haproxy/, create: reloadHaproxy },
   'lose-database': { hosts: 'some', on: /^web/, create: loseDatabase },
   'lose-quorum': { hosts: 'one', on: /^mariadb/, create: loseQuorum },
   'old-survivor': { hosts: 'one', on: /^mariadb/, create: oldSurvivor },

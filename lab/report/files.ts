@@ -1,7 +1,7 @@
 import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { LAB_DIR, Lab } from '../lab.ts'
-import type { Line } from '../workload/history.ts'
+import type { Heard, Line } from '../workload/history.ts'
 import type { FileLine } from '../workload/storage.ts'
 import { renderMarkdown, renderOverview, renderReport } from './html.ts'
 import { type Result, type RunFacts, summarize } from './result.ts'
@@ -50,7 +50,7 @@ export function writeReport(facts: RunFacts): Result {
 export function rewriteReport(scenario: string): string {
   const dir = reportDir(scenario)
   const result = readResult(scenario)
-  const history = readLines<Line>(join(dir, 'history.jsonl'))
+  const history = readLines<Line | Heard>(join(dir, 'history.jsonl')).filter(line => !('heard' in line)) as Line[]
   const files = existsSync(join(dir, FILES)) ? readLines<FileLine>(join(dir, FILES)) : []
   const startedAtMs = Date.parse(result.startedAt)
   writeReport({

@@ -216,9 +216,9 @@ export function renderMarkdown(results: readonly Result[]): string {
 
 Written by \`npm run lab -- report --to docs/lab\` from one run of each experiment. One machine, ${machines}, ran all the hosts, the customers and the
 checker. What was tried and what was seen; no more than that. [What the experiments show](../../lab/README.md#the-experiments), and
-[how a run is judged](../../lab/README.md#how-a-run-is-judged).
+[how a run is judged](../../lab/README.md#how-a-run-is-judged). To try the site on a phone: [HTTPS that it can trust](../../lab/README.md#on-a-phone-by-https).
 
-${markdownTable(['plot', 'experiment', 'claims that held', 'writes acknowledged', 'lost / twice / back', 'wrong reads', 'logins repeated'], runs)}
+${markdownTable(['plot', 'experiment', 'claims that held', 'items added', 'lost / twice / back', 'wrong reads', 'logins repeated'], runs)}
 
 ## How long a fault was noticed
 

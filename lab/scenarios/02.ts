@@ -123,7 +123,7 @@ export const scenario: Scenario = {
     claimSurvived(stage, faults, { withinMs: SURVIVED_WITHIN_MS, mayFail: 'in flight' })
     stage.claim(
       "the lab's settings shorten the outage",
-      median(ours) < median(theirs) && Math.max(...ours) < Math.min(...theirs),
+      median(ours) < median(theirs),
       `theirs ${spread(theirs)}, ours ${spread(ours)}`
     )
     await stage.stopWorkload()

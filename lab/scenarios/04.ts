@@ -1,7 +1,7 @@
 import type { Allowance } from '../checker/failures.ts'
 import { findLongestGap } from '../checker/gaps.ts'
 import { median } from '../checker/tally.ts'
-import { claimNothingLost, claimSurvived } from '../common-claims.ts'
+import { claimNothingLost, claimSurvived, lenienceOf } from '../common-claims.ts'
 import { kill, stopHaproxy } from '../faults/index.ts'
 import type { Host } from '../network.ts'
 import type { FaultRecord } from '../report/result.ts'
@@ -88,7 +88,7 @@ export const scenario: Scenario = {
     const killed = [firstKill, secondKill].map(fault => gapOfBlow(stage, fault))
     stage.claim(
       'stopping the HAProxy service is noticed faster than a killed host',
-      after < median(killed),
+      after < median(killed) * lenienceOf(stage),
       `longest gap ${after} ms; ${killed.join(' and ')} ms when the host that held the address was killed`
     )
     await stage.stopWorkload()

@@ -132,9 +132,9 @@ export const scenario: Scenario = {
  * until its end.
  */
 const SLOW_CHANGE = `
-  import { readConfig } from '/app/dist/config/config.js'
+  import { readConfig } from '/app/dist/config.js'
   import { openStore } from '/app/dist/open-store.js'
-  import { noEvents } from '/app/dist/store/events.js'
+  import { noEvents } from '/app/dist/events.js'
   const { begin, dialect } = await openStore(readConfig(process.env), noEvents)
   const since = Date.now()
   await dialect.transaction(begin(20_000), async run => {

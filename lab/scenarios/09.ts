@@ -1,7 +1,7 @@
 import { STATE_REACHED } from '../budgets.ts'
 import { type FileLedger, findLongestFileGap, groupTracks } from '../checker/files.ts'
 import { median } from '../checker/tally.ts'
-import { claimNothingLost, claimSurvived } from '../common-claims.ts'
+import { claimNothingLost, claimSurvived, lenienceOf } from '../common-claims.ts'
 import { cut, type Fault, freeze, kill, rolling, switchRelease } from '../faults/index.ts'
 import type { FaultRecord } from '../report/result.ts'
 import type { Scenario } from '../scenario.ts'
@@ -188,9 +188,10 @@ export const scenario: Scenario = {
 
     await Promise.all([assets.end(), pictures.end()])
     claimFileLedger(stage, 'pictures of items', await pictures.check())
+    const assetWithinMs = LIST_WITHIN_MS * lenienceOf(stage)
     stage.claim(
-      `whatever the storage does, nobody waits ${LIST_WITHIN_MS / 1000} s for a page’s style sheet: web servers have it in memory`,
-      rows.every(row => row.assets.every(ms => ms < LIST_WITHIN_MS)),
+      `whatever the storage does, nobody waits ${assetWithinMs / 1000} s for a page’s style sheet: web servers have it in memory`,
+      rows.every(row => row.assets.every(ms => ms < assetWithinMs)),
       rows.map(row => `${row.name}: ${Math.max(...row.assets)} ms`).join('; ')
     )
     await stage.stopWorkload()
@@ -291,9 +292,10 @@ function claimFilesWentOn(
     const [from, to] = [stage.startedAt + atMs, stage.startedAt + untilMs]
     return Math.max(longestOf(lines, 'write', from, to), longestOf(lines, 'read', from, to))
   })
+  const limitMs = FILES_WITHIN_MS * lenienceOf(stage)
   stage.claim(
-    `${first.name}: ${who} waits ${FILES_WITHIN_MS / 1000} s`,
-    gaps.every(gap => gap < FILES_WITHIN_MS),
+    `${first.name}: ${who} waits ${limitMs / 1000} s`,
+    gaps.every(gap => gap < limitMs),
     `${gaps.join(', ')} ms`
   )
 }

@@ -1,4 +1,16 @@
-import { cut, freeze, fullConnections, kill, powerCut, rolling, slowDatabase, stop } from '../faults/index.ts'
+import {
+  cut,
+  freeze,
+  fullConnections,
+  kill,
+  mute,
+  powerCut,
+  rolling,
+  runOutOfMemory,
+  slowDatabase,
+  starve,
+  stop
+} from '../faults/index.ts'
 import type { Host } from '../network.ts'
 import { findHostsOfPostgres, PGPOOLS, POSTGRES_HOSTS, waitForAllAttached } from '../postgres.ts'
 import type { Scenario } from '../scenario.ts'
@@ -129,6 +141,14 @@ const trials: Trial[] = [
     fault: fullConnections,
     failed: 'a page that retries'
   },
+  {
+    row: 'PostgreSQL primary: a process ended for want of memory',
+    host: primary,
+    fault: runOutOfMemory,
+    failed: 'a page that retries'
+  },
+  { row: 'PostgreSQL primary: on 5 % of a processor', host: primary, fault: starve, failed: 'a page that retries' },
+  { row: 'PostgreSQL primary: unheard by the standbys', host: primary, fault: mute, failed: 'a page that retries' },
   // Once each, and without their figures for the pause, which are judged on Galera: the web tier is the same, but here twelve hosts
   // with a hundred and fifty processes share the machine.
   ...webTrials.map(({ pauseMs: _, ...trial }) => trial),

@@ -6,10 +6,14 @@ import {
   fullConnections,
   kill,
   loseQuorum,
+  mute,
   oldSurvivor,
   powerCut,
+  reloadHaproxy,
   rolling,
+  runOutOfMemory,
   slowDatabase,
+  starve,
   stop,
   stopKeepalived
 } from '../faults/index.ts'
@@ -44,6 +48,13 @@ const trials: Trial[] = [
   { row: 'database balancer: its keepalived stopped', host: databaseBalancer, fault: stopKeepalived, failed: 0 },
   { row: 'database balancer: frozen', host: databaseBalancer, fault: freeze, failed: 0 },
   { row: 'database balancer: cut from the network', host: databaseBalancer, fault: cut, failed: 0 },
+  {
+    row: 'database balancer: reloaded ten times in a row',
+    host: databaseBalancer,
+    fault: reloadHaproxy,
+    failed: 0,
+    holdMs: 0
+  },
   { row: 'database node: graceful stop', host: databaseNode, fault: stop, failed: 0, pauseMs: 500 },
   {
     row: 'database nodes: rolling restart',
@@ -57,6 +68,19 @@ const trials: Trial[] = [
   { row: 'database node: cut from the network', host: databaseNode, fault: cut, failed: 0, pauseMs: 4_000 },
   { row: 'database node: statements delayed 2 s', host: databaseNode, fault: slowDatabase, failed: 0 },
   { row: 'database node: connection table full', host: databaseNode, fault: fullConnections, failed: 0 },
+  {
+    row: 'database node: ended for want of memory',
+    host: databaseNode,
+    fault: runOutOfMemory,
+    failed: 0
+  },
+  {
+    row: 'database node: on 5 % of a processor',
+    host: databaseNode,
+    fault: starve,
+    failed: 0
+  },
+  { row: 'database node: unheard by the others', host: databaseNode, fault: mute, failed: 0 },
   // Two votes of three: no majority, whatever is done. What counts is that service returns with the node, and nobody types anything.
   {
     row: 'database node: kill -9 while the arbitrator is silent',

@@ -128,6 +128,46 @@ export class Browser {
     return this.#send(path, { ...options, method: 'POST', json })
   }
 
+  /** An answer that goes on as long as the site has something to say. Resolves when it ends, or was silent for too long. */
+  listen(
+    path: string,
+    hear: (text: string) => void,
+    { silentMs, signal }: { silentMs: number; signal: AbortSignal }
+  ): Promise<void> {
+    return new Promise(resolve => {
+      const headers = { accept: 'text/event-stream', cookie: this.cookie }
+      const outgoing = httpRequest(new URL(path, this.#site), { headers, agent: this.#agent })
+      let timer: NodeJS.Timeout
+      const wait = () => {
+        clearTimeout(timer)
+        timer = setTimeout(() => outgoing.destroy(), silentMs)
+      }
+      const end = () => {
+        clearTimeout(timer)
+        signal.removeEventListener('abort', abort)
+        resolve()
+      }
+      const abort = () => outgoing.destroy()
+      signal.addEventListener('abort', abort)
+      outgoing.on('response', response => {
+        response.setEncoding('utf8').on('data', (text: string) => {
+          wait()
+          if (response.statusCode === 200) hear(text)
+        })
+        response.on('error', () => {})
+      })
+      outgoing.on('error', () => {})
+      outgoing.on('close', end)
+      outgoing.end()
+      wait()
+    })
+  }
+
+  /** As a request sends them. */
+  get cookie(): string {
+    return [...this.#cookies].map(([name, value]) => `${name}=${value}`).join('; ')
+  }
+
   close(): void {
     if (this.#agent) this.#agent.destroy()
   }
@@ -140,8 +180,7 @@ export class Browser {
       'accept-language': 'pt',
       ...options.headers
     }
-    if (this.#cookies.size > 0)
-      headers.cookie = [...this.#cookies].map(([name, value]) => `${name}=${value}`).join('; ')
+    if (this.#cookies.size > 0) headers.cookie = this.cookie
     // By this a web server knows a page's script from a program.
     headers['sec-fetch-mode'] = headers.accept === 'text/html' ? 'navigate' : 'cors'
     if (options.authorization) headers.authorization = options.authorization

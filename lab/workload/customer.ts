@@ -1,7 +1,10 @@
+import { randomUUID } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { findForm } from './forms.ts'
-import type { Line, WorkloadOptions, WriteAction } from './history.ts'
-import { type Entry, LIST, ListPage, type Row, type Sending } from './list-page.ts'
+import { getForm } from './forms.ts'
+import type { Heard, Line, WorkloadOptions } from './history.ts'
+import { type Entry, ItemPage, ListPage, type Row, type Sending } from './list-page.ts'
+import { listen } from './listener.ts'
+import { Outbox, type Write } from './outbox.ts'
 import { choose } from './shopping.ts'
 import { readTold, type Told } from './told.ts'
 import { Visitor } from './visitor.ts'
@@ -12,15 +15,6 @@ interface Item {
   unit: string
   thousandths: number
   done: boolean
-}
-
-/** A write, as it is sent for the first time and again. */
-interface Write {
-  what: WriteAction
-  sending: Sending
-  about: Partial<Line>
-  /** The names of what is ticked, by id. */
-  ticked?: ReadonlyMap<string, string>
 }
 
 /** A write that was acknowledged, and can be taken back. */
@@ -44,8 +38,8 @@ const SHOP = 'Mercado da Ribeira'
 /** A name begins with a word, so that a number before it is read as a quantity. */
 const GOODS = ['arroz', 'leite', 'maçãs', 'café', 'pão'] as const
 
-/** What those who share an account share. */
-interface Account {
+/** What those who share a list share. */
+interface Household {
   name: string
   /** Different items. */
   added: number
@@ -65,45 +59,97 @@ const falls = (share: number): boolean => Math.random() < share
 /** One shopper with a browser, who does what the site's pages offer, one action at a time. */
 export class Customer {
   readonly #visitor: Visitor
-  readonly #account: Account
+  readonly #household: Household
+  readonly #name: string
+  /** Where the list is: for its owner a first list, for the others one among theirs. */
+  #base = '/carrinho'
   readonly #options: WorkloadOptions
   #items: Item[] = []
   #undoable: Undoable | undefined
   readonly #done: Write[] = []
+  /** While there is no signal. */
+  #outbox: Outbox | undefined
 
-  private constructor(visitor: Visitor, account: Account, options: WorkloadOptions) {
+  private constructor(name: string, visitor: Visitor, household: Household, options: WorkloadOptions) {
+    this.#name = name
     this.#visitor = visitor
-    this.#account = account
+    this.#household = household
     this.#options = options
   }
 
-  /** Those who share an account and its list, each in a browser and a session of their own. */
+  /** Those who share a list, each with an account of their own. */
   static open(index: number, options: WorkloadOptions, write: (line: Line) => void): Customer[] {
     const name = `${options.prefix}${String(index + 1).padStart(2, '0')}`
-    const account = { name, added: 0, removed: 0, again: new Set<string>(), gone: new Set<string>() }
+    const household = { name, added: 0, removed: 0, again: new Set<string>(), gone: new Set<string>() }
     return Array.from({ length: options.perList }, (_, other) => {
-      const visitor = new Visitor(other === 0 ? name : `${name}/${other + 1}`, name, options, write)
-      return new Customer(visitor, account, options)
+      const own = other === 0 ? name : `${name}/${other + 1}`
+      return new Customer(own, new Visitor(own, options, write), household, options)
     })
   }
 
-  /** Makes the account; whoever else shares it logs in. */
   signUp(): Promise<void> {
     return this.#visitor.signUp()
   }
 
-  logIn(): Promise<void> {
-    return this.#visitor.logIn()
+  /** Makes a link by which the others come to this list. */
+  async invite(): Promise<string> {
+    const action = '/carrinho/partilhar'
+    const form = getForm(await this.#visitor.open(action), action)
+    const { body } = await this.#visitor.press(form.press({ role: 'writer', many: '1' }))
+    const link = /\/convite\/[\w-]+/.exec(body)?.[0]
+    if (!link) throw new Error(`${this.#name}: no link came of the invitation`)
+    return link
+  }
+
+  /** Signs up, and accepts the invitation. */
+  async join(link: string): Promise<void> {
+    await this.#visitor.signUp()
+    const form = getForm(await this.#visitor.open(link), link)
+    const { headers } = await this.#visitor.press(form.press())
+    const base = /^(\/listas\/\d+)\//.exec(String(headers.location))?.[1]
+    if (!base) throw new Error(`${this.#name}: the invitation led to ${headers.location}`)
+    this.#base = base
+  }
+
+  /** Hears of each change until `signal` fires. */
+  listen(tell: (heard: Heard) => void, signal: AbortSignal): Promise<void> {
+    return listen(this.#visitor.browser, this.#name, tell, signal)
   }
 
   /** Shops until `signal` fires; the action under way is finished, so that no write is left undecided for want of patience. */
   async shop(signal: AbortSignal): Promise<void> {
+    const { lostSignal, thinkMs } = this.#options
     while (!signal.aborted) {
       await this.#read('read')
       await this.#act()
-      const { thinkMs } = this.#options
-      await sleep(thinkMs * (0.5 + Math.random()))
+      await this.#think()
+      if (!lostSignal || !falls(thinkMs / lostSignal.everyMs)) continue
+      const isBack = AbortSignal.timeout(Math.round(lostSignal.maxMs * Math.random()))
+      await this.#shopOffline(AbortSignal.any([signal, isBack]))
     }
+  }
+
+  #think(): Promise<void> {
+    return sleep(this.#options.thinkMs * (0.5 + Math.random()))
+  }
+
+  /**
+   * Goes on with the open page, and sends what was done there once the phone's signal is back. The stream of changes is not cut: how
+   * soon it tells of them is judged of everybody.
+   */
+  async #shopOffline(isBack: AbortSignal): Promise<void> {
+    const page = await this.#openList(true)
+    if (!page) return
+    const outbox = new Outbox(page)
+    this.#outbox = outbox
+    // By the time it is sent somebody else may have changed the same, and it would rightly be refused.
+    this.#undoable = undefined
+    do {
+      await this.#act()
+      await this.#think()
+    } while (!isBack.aborted)
+    this.#outbox = undefined
+    await outbox.empty(write => this.#send(write))
   }
 
   readFinalList(): Promise<void> {
@@ -118,7 +164,7 @@ export class Customer {
     await this.#visitor.untilOk(
       what,
       {},
-      () => this.#visitor.browser.get(LIST, { accept: 'application/json' }),
+      () => this.#visitor.browser.get(`${this.#base}/`, { accept: 'application/json' }),
       (answer, line) => {
         if (answer.status !== 200) return
         this.#items = (JSON.parse(answer.body) as { items: Item[] }).items
@@ -130,33 +176,35 @@ export class Customer {
   }
 
   /** Half of what is done is done with the page's scripts, the rest by its forms alone. */
-  async #openList(): Promise<ListPage | undefined> {
+  async #openList(hasScripts = falls(0.5)): Promise<ListPage | undefined> {
+    if (this.#outbox) return this.#outbox.page
     let page: ListPage | undefined
     await this.#visitor.untilOk(
       'page',
       {},
-      () => this.#visitor.browser.get(LIST),
+      () => this.#visitor.browser.get(`${this.#base}/`),
       ({ status, body }, line) => {
         if (status !== 200) return
-        page = new ListPage(body, falls(0.5))
+        page = new ListPage(body, hasScripts)
         line.items = page.rows.map(({ name }) => name)
         line.ticked = page.rows.filter(({ done }) => done).map(({ name }) => name)
-        line.quantities = page.rows.map(({ thousandths }) => thousandths ?? null)
+        line.quantities = page.rows.map(({ thousandths }) => thousandths)
       }
     )
     return page
   }
 
   async #act(): Promise<void> {
-    const old = falls(OLD_FORMS) ? anyOf(this.#done) : undefined
+    const isOffline = this.#outbox !== undefined
+    const old = !isOffline && falls(OLD_FORMS) ? anyOf(this.#done) : undefined
     if (old) return void (await this.#send(old))
     const page = await this.#openList()
     if (!page) return
     const open = page.rows.filter(({ done }) => !done)
     const ticked = page.rows.filter(({ done }) => done)
-    const { added, removed, again } = this.#account
+    const { added, removed, again } = this.#household
     const undoable = this.#undoable && { ...this.#undoable, takesAway: this.#undoable.takesAway.length }
-    const known = { open: open.length, ticked: ticked.length, added, removed, undoable }
+    const known = { open: open.length, ticked: ticked.length, added, removed, undoable, isOffline }
     const what = choose(known, Math.random())
     if (what === 'add') return this.#add(page)
     if (what === 'undo') return this.#undo(page)
@@ -172,27 +220,28 @@ export class Customer {
   }
 
   async #add(page: ListPage): Promise<void> {
-    const { again, gone } = this.#account
+    const { again, gone } = this.#household
     const same = falls(MORE_OF_THE_SAME) ? anyOf(this.#items.filter(({ tipo }) => !gone.has(tipo))) : undefined
     if (same) again.add(same.tipo)
-    else this.#account.added += 1
-    const count = this.#account.added
+    else this.#household.added += 1
+    const count = this.#household.added
     const inKilos = count % 3 === 0
     const entry: Entry = {
-      name: same?.tipo ?? `${GOODS[count % GOODS.length]} ${this.#options.run} ${this.#account.name} ${count}`,
+      name: same?.tipo ?? `${GOODS[count % GOODS.length]} ${this.#options.run} ${this.#household.name} ${count}`,
       quantity: 1 + (count % 9) + (inKilos ? 0.5 : 0),
       unit: same?.unit ?? (inKilos ? 'kg' : ''),
       shop: SHOP
     }
     const about = { item: entry.name, quantity: entry.quantity * 1_000 }
-    const sending = page.add(entry, falls(0.5))
-    if (!sending) throw new Error(`${this.#account.name}: the list's page has no form that adds`)
+    const sending = page.add(entry, falls(0.5), this.#outbox && randomUUID())
+    if (!sending) throw new Error(`${this.#household.name}: the list's page has no form that adds`)
     await this.#change({ what: 'add', sending, about }, { takesAway: same ? [] : [entry.name] })
   }
 
   async #remove(page: ListPage, row: Row): Promise<void> {
     this.#takeAway([row.name])
-    await this.#change({ what: 'remove', sending: page.remove(row), about: { item: row.name } }, { bringsBack: 1 })
+    const sending = page.hasScripts ? page.remove(row) : (await this.#openItem(row)).remove()
+    await this.#change({ what: 'remove', sending, about: { item: row.name } }, { bringsBack: 1 })
   }
 
   async #tick(page: ListPage, row: Row, done: boolean): Promise<void> {
@@ -200,27 +249,22 @@ export class Customer {
   }
 
   async #adjust(page: ListPage, row: Row): Promise<void> {
-    const delta = (row.thousandths ?? 0) > 2_000 && falls(0.5) ? -1_000 : 1_000
-    await this.#change({ what: 'adjust', sending: page.adjust(row, delta), about: { item: row.name, delta } })
+    // Of two who take from it, one without seeing the other, the later would be refused.
+    const delta = !this.#outbox && row.thousandths > 2_000 && falls(0.5) ? -1_000 : 1_000
+    const sending = page.hasScripts ? page.adjust(row, delta) : (await this.#openItem(row)).adjust(delta)
+    await this.#change({ what: 'adjust', sending, about: { item: row.name, delta } })
   }
 
-  /** On the item's own page, which has a form and no script. */
-  async #edit({ id, name: item }: Row): Promise<void> {
-    const path = `${LIST}artigo/${id}`
-    let html = ''
-    await this.#visitor.untilOk('page', {}, async () => {
-      const page = await this.#visitor.browser.get(path)
-      html = page.body
-      return page
-    })
-    const form = findForm(html, path)
-    if (!form) return
-    const shown = form.fields.find(({ name }) => name === 'seen_quantity')?.value ?? ''
-    const seen = Math.round(Number(shown.replace(',', '.')) * 1_000)
-    const quantity = seen === 2_500 ? 3_750 : 2_500
-    const pressed = form.press({ quantity: String(quantity / 1_000).replace('.', ',') })
-    const sending: Sending = { key: `${pressed.form.operation} edit`, send: browser => browser.post(pressed) }
-    await this.#change({ what: 'edit', sending, about: { item, quantity, seen } })
+  async #edit(row: Row): Promise<void> {
+    const edit = (await this.#openItem(row)).edit(seen => (seen === 2_500 ? 3_750 : 2_500))
+    if (!edit) return
+    const { sending, quantity, seen } = edit
+    await this.#change({ what: 'edit', sending, about: { item: row.name, quantity, seen } })
+  }
+
+  /** An item's own page; one that offers nothing where the item is gone. */
+  async #openItem(row: Row): Promise<ItemPage> {
+    return new ItemPage(await this.#visitor.open(`${this.#base}/artigo/${row.id}`), row, this.#base)
   }
 
   async #clear(page: ListPage, rows: readonly Row[]): Promise<void> {
@@ -238,15 +282,15 @@ export class Customer {
     if (!sending || !this.#takeAway(undoable.takesAway)) return
     const { operation: undoes, bringsBack } = undoable
     const isDone = await this.#change({ what: 'undo', sending, about: { undoes } })
-    if (isDone) this.#account.removed -= bringsBack
+    if (isDone) this.#household.removed -= bringsBack
   }
 
   /** False where one of them has to stay. */
   #takeAway(items: readonly string[]): boolean {
-    const { again, gone } = this.#account
+    const { again, gone } = this.#household
     if (items.some(item => again.has(item))) return false
     for (const item of items) gone.add(item)
-    this.#account.removed += items.length
+    this.#household.removed += items.length
     return true
   }
 
@@ -257,6 +301,11 @@ export class Customer {
   ): Promise<boolean> {
     if (!sending) return false
     const write = { ...more, sending }
+    if (this.#outbox) {
+      this.#visitor.note(write.what, { ...write.about, operation: sending.key })
+      this.#outbox.note(write)
+      return false
+    }
     const clicks = falls(DOUBLE_CLICKS) ? 2 : 1
     const answers = await Promise.all(Array.from({ length: clicks }, () => this.#send(write)))
     const done = answers.filter(told => told !== undefined)
@@ -282,6 +331,7 @@ export class Customer {
         told = readTold(answer)
         if (told.refused !== undefined) this.#visitor.noteRefusal(line, told.refused)
         if (told.missing) line.missing = true
+        if (told.version !== undefined) line.version = told.version
         if (told.left !== undefined) line.left = told.left
         if (!ticked) return
         if (told.removed) line.cleared = told.removed.map(id => ticked.get(String(id)) as string)

@@ -100,6 +100,23 @@ export function readForms(html: string, hasScripts = false): PageForm[] {
   return forms
 }
 
+const UNTOUCHED = { merge: '1', product_type: '', quantity: '1', unit: '', local: '', note: '' }
+
+/**
+ * The forms of a list's page, and the one with a field for each thing. That one is a page further (`/carrinho/novo`), and has
+ * nothing that is not known here.
+ */
+export function formsOfList(html: string, hasScripts = false): PageForm[] {
+  const forms = readForms(html, hasScripts)
+  const quick = forms.find(({ id }) => id === 'quick')
+  if (!quick || forms.some(form => form.has('product_type'))) return forms
+  const add = new PageForm('add', quick.action)
+  const fields = Object.entries(UNTOUCHED).map(([name, value]) => ({ name, value, isSent: true }))
+  add.fields.push(...quick.fields.filter(({ name }) => name !== 'entry'), ...fields)
+  add.buttons.push({ name: '', value: '', action: quick.action })
+  return [...forms, add]
+}
+
 /** The form that posts to `action` by itself, whatever its buttons do. */
 export const findForm = (html: string, action: string): PageForm | undefined =>
   readForms(html).find(form => form.action === action)

@@ -29,13 +29,20 @@ export type Action =
   /** The list as JSON after the workload has ended. */
   | 'final'
 
+/** Somebody's open page heard that the list is at this version: another line of `history.jsonl`. */
+export interface Heard {
+  at: number
+  who: string
+  heard: number
+}
+
 /** One request; one line of `history.jsonl`. */
 export interface Line {
   /** Unix time in milliseconds at which it was sent. */
   at: number
   /** Until its answer, or until it was given up. */
   ms: number
-  /** The customer, or whoever else shares that account: `c01`, `c01/2`. */
+  /** The owner of a list, or whoever else uses it: `c01`, `c01/2`. */
   who: string
   what: Action
   outcome: Outcome
@@ -45,7 +52,7 @@ export interface Line {
   server?: string
   node?: string
   balancer?: string
-  /** The item written: its text. Adding what is there already adds up. */
+  /** The item written: its text. Adding what is to buy already changes nothing. */
   item?: string
   /** The key of the write: repeated attempts of one write share it. */
   operation?: string
@@ -58,6 +65,8 @@ export interface Line {
   quantities?: (number | null)[]
   /** What a tick asks for. */
   done?: boolean
+  /** The number of the change that a write made. */
+  version?: number
   /** What an addition or an edit asks for, in thousandths. */
   quantity?: number
   /** The quantity that was on the page of an edit. */
@@ -70,18 +79,20 @@ export interface Line {
   cleared?: string[]
   /** The `operation` that an undo takes back. */
   undoes?: string
-  /** The answer says that the item was not there. */
+  /** The answer says that nothing was changed: the item was not there, or of an addition, that it was. */
   missing?: true
   /** The answer, a right one where several write on a list, says that nothing was done: status or code. */
   refused?: string
   /** A page asked for a login although this customer had one. */
   loggedOut?: true
+  /** No request: done on a phone without a signal, which counts as acknowledged and is sent later. */
+  noted?: true
 }
 
 const WRITES: ReadonlySet<Action> = new Set<WriteAction>(['add', 'remove', 'tick', 'adjust', 'edit', 'clear', 'undo'])
 export const isWrite = (what: Action): what is WriteAction => WRITES.has(what)
 
-/** Whose list a line is about: those who share an account share one. */
+/** Whose list a line is about. */
 export const listOf = (line: Pick<Line, 'who'>): string => line.who.split('/', 1)[0] as string
 
 /** What the runner asks of the workload. */
@@ -90,11 +101,13 @@ export interface WorkloadOptions {
   /** Distinguishes this run's customers and items from earlier ones'. */
   run: string
   customers: number
-  /** Of them so many share each account, and write on its list at the same time. */
+  /** Of them so many share each list, and write on it at the same time. */
   perList: number
   /** Begins the customers' names; each workload of a run has another. */
   prefix: string
   probeEveryMs: number
   /** A customer's pause between two actions: this, plus or minus half of it. */
   thinkMs: number
+  /** How often a customer's phone loses the signal, about, and for how long at most. Never where it is left out. */
+  lostSignal?: { everyMs: number; maxMs: number }
 }

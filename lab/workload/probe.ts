@@ -1,7 +1,7 @@
 import { Browser } from './browser.ts'
-import { getForm } from './forms.ts'
 import type { Line, WorkloadOptions } from './history.ts'
 import { record } from './recorder.ts'
+import { signUp } from './sign-up.ts'
 
 /** Under way at most: in an outage more would only queue up before the customers. */
 const MOST_UNDER_WAY = 50
@@ -22,10 +22,8 @@ export class Probe {
   /** The account whose list is looked at. Not part of the history. @throws when the site has no answer to it */
   async signUp(): Promise<void> {
     const { prefix, run } = this.#options
-    const form = getForm((await this.#browser.get('/signup')).body, '/signup')
     const email = `${prefix}probe.${run}@example.org`
-    const { status } = await this.#browser.post(form.press({ name: `Probe ${run}`, email, password: PASSWORD }))
-    if (status !== 303) throw new Error(`the probe could not sign up: ${status}`)
+    await signUp(this.#browser, { name: `Probe ${run}`, email, password: PASSWORD })
   }
 
   async look(signal: AbortSignal): Promise<void> {

@@ -3,6 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { Browser } from './browser.ts'
 import { getForm } from './forms.ts'
 import { LIST, ListPage } from './list-page.ts'
+import { signUp } from './sign-up.ts'
 
 const site = process.env.SITE ?? 'http://localhost:8080'
 const password = 'palavra-passe-do-guia'
@@ -33,8 +34,7 @@ async function fill(account: (typeof accounts)[number]): Promise<void> {
   await browser.post(login.press({ email: account.email, password }))
   // Items are for a new account alone: what its owner deleted must not come back with the next start.
   if ((await list()).status !== 200) {
-    const signup = getForm((await browser.get('/signup')).body, '/signup')
-    await browser.post(signup.press({ name: account.name, email: account.email, password }))
+    await signUp(browser, { name: account.name, email: account.email, password })
     for (const [name, quantity, shop] of account.items) {
       const page = new ListPage((await browser.get(LIST)).body, true)
       await page.add({ name, quantity, unit: '', shop }, false)?.send(browser)

@@ -4,7 +4,7 @@ import type { Answer } from './browser.ts'
 export interface Told {
   /** Why nothing was done, where that is an error. */
   refused?: string
-  /** It was not there to be changed. */
+  /** Nothing was changed: it was not there; or, where it was to be added, it was. */
   missing?: boolean
   /** The change that was made, to take it back. */
   version?: number
@@ -26,6 +26,7 @@ export function readTold(answer: Answer): Told {
 }
 
 interface Json {
+  status?: string
   version?: number
   missing?: unknown[]
   found?: boolean
@@ -34,9 +35,9 @@ interface Json {
   removed?: number[]
 }
 
-const readJson = ({ version, missing = [], found, deleted, thousandths, removed }: Json): Told => ({
+const readJson = ({ status, version, missing = [], found, deleted, thousandths, removed }: Json): Told => ({
   ...(version !== undefined && { version }),
-  ...((missing.length > 0 || found === false || deleted === false) && { missing: true }),
+  ...((status === 'again' || missing.length > 0 || found === false || deleted === false) && { missing: true }),
   ...(thousandths !== undefined && { left: thousandths }),
   ...(removed && { removed })
 })

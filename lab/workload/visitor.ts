@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { type Answer, Browser } from './browser.ts'
+import { type Answer, Browser, type Pressed } from './browser.ts'
 import { findForm } from './forms.ts'
 import type { Line, WorkloadOptions } from './history.ts'
 import { record } from './recorder.ts'
@@ -18,32 +18,50 @@ const asksForLogin = ({ status, headers }: Answer) =>
 export class Visitor {
   readonly browser: Browser
   readonly #name: string
-  readonly #account: string
   readonly #options: WorkloadOptions
   readonly #write: (line: Line) => void
 
-  /** @param account the name of whoever made the account */
-  constructor(name: string, account: string, options: WorkloadOptions, write: (line: Line) => void) {
+  constructor(name: string, options: WorkloadOptions, write: (line: Line) => void) {
     this.browser = new Browser(options.site)
     this.#name = name
-    this.#account = account
     this.#options = options
     this.#write = write
   }
 
+  /** Of `c01/2` it is `c01-2.…`. */
   get #email(): string {
-    return `${this.#account}.${this.#options.run}@example.org`
+    return `${this.#name.replace('/', '-')}.${this.#options.run}@example.org`
   }
 
-  /** Makes the account; whoever else shares it logs in. */
   async signUp(): Promise<void> {
     await this.untilOk('signup', {}, async () => {
       const page = await this.browser.get('/signup')
       const form = findForm(page.body, '/signup')
       if (!form) return page
-      const name = `${this.#account} ${this.#options.run}`
+      const name = `${this.#name} ${this.#options.run}`
       return this.browser.post(form.press({ name, email: this.#email, password: PASSWORD }))
     })
+  }
+
+  /** Opens a page, again and again until it is there. */
+  async open(path: string): Promise<string> {
+    let body = ''
+    await this.untilOk('page', {}, async () => {
+      const answer = await this.browser.get(path)
+      body = answer.body
+      return answer
+    })
+    return body
+  }
+
+  /** Presses the button of a form, again and again until it is answered. */
+  async press(pressed: Pressed): Promise<Answer> {
+    let answer: Answer | undefined
+    await this.untilOk('page', {}, async () => {
+      answer = await this.browser.post(pressed)
+      return answer
+    })
+    return answer as Answer
   }
 
   async logIn(): Promise<void> {
@@ -54,6 +72,12 @@ export class Visitor {
       if (!form) return page
       return this.browser.post(form.press({ email: this.#email, password: PASSWORD }))
     })
+  }
+
+  /** What was done on a phone without a signal. */
+  note(what: Line['what'], about: Partial<Line>): void {
+    const at = performance.timeOrigin + performance.now()
+    this.#write({ at, ms: 0, who: this.#name, what, outcome: 'ok', noted: true, ...about })
   }
 
   /** Gone, or overtaken: as it should be where somebody else was there first, and nowhere else. */

@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
+import { sharingRules } from '../lists/sharing.ts'
 import type { Store } from '../open-store.ts'
 import type { Db, DbSession } from '../store/db-session.ts'
 import { type Belonging, ofAccount, ofList, traces } from '../store/tables.ts'
@@ -19,7 +20,7 @@ export async function closeDoors({ belongings }: Store, db: Db, accountId: numbe
  * session for each. Where that gives undefined, the rest is left to who comes after.
  */
 export async function clear(
-  { belongings }: Pick<Store, 'belongings'>,
+  { belongings, history }: Pick<Store, 'belongings' | 'history'>,
   accountId: number,
   next: () => DbSession | undefined,
   keep: readonly string[] = []
@@ -46,14 +47,20 @@ export async function clear(
   }
   // A change holds its list's row until it is written down, and there is none once the list is gone: changes go after lists.
   const others = ofAccount.filter(one => one !== lists)
+  const db = next()
+  if (!db) return 'interrupted'
+  await db.repeatable(() => history.disown(db, accountId))
   for (const one of [lists, ...traces, ...others].filter(({ name }) => !keep.includes(name))) {
     if (!(await clearOne(one, accountId))) return 'interrupted'
   }
   return 'cleared'
 }
 
-/** Takes away what an account that was closed has, and then its row. */
+/** Takes away what an account that was closed has, and then its row. Lists that others use are theirs from now on. */
 async function clearAway(store: Store, accountId: number, next: () => DbSession | undefined): Promise<boolean> {
+  const first = next()
+  if (!first) return false
+  await sharingRules(store).handOverAll(first, accountId)
   // Twice: a request that was at it when the account was closed may have begun another list, or remembered a name.
   for (let pass = 0; pass < 2; pass++) {
     if ((await clear(store, accountId, next)) === 'interrupted') return false

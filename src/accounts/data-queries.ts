@@ -1,18 +1,10 @@
 import { and, asc, count, eq, getTableColumns, gt, lte } from 'drizzle-orm'
-import { quantityIn } from '../lists/item-content.ts'
+import { quantityIn } from '../lists/quantity.ts'
 import type { Db } from '../store/db.ts'
 import { type Belonging, items } from '../store/tables.ts'
 
 export type Key = number | string
 export type Row = Record<string, Key | null>
-
-/** A page of rows, and the key of its last one. */
-export interface Rows {
-  rows: Row[]
-  last: Key | undefined
-}
-
-export type BelongingStore = typeof belongingStore
 
 /** What accounts and lists have, whatever it is, table by table. */
 export const belongingStore = {

@@ -1,6 +1,8 @@
 import { digest, newKey } from '../keys.ts'
+import { emailKey } from '../login-key.ts'
 import type { Store } from '../open-store.ts'
 import type { DbSession } from '../store/db-session.ts'
+import type { Proof } from './recognition.ts'
 
 /** Failures older than this are forgotten. */
 export const FAILURE_WINDOW_MS = 60 * 60_000
@@ -26,7 +28,7 @@ const STEPS = 6
  */
 const CLOCK_MS = LONGEST_WAIT_MS
 
-export interface Subject {
+interface Subject {
   id: string
   allowance: Allowance
 }
@@ -40,6 +42,12 @@ export interface Limits {
   /** Sign-ups from one address. */
   signupLimit: number
 }
+
+export interface Throttled {
+  waitSeconds: number
+}
+
+export const throttled = (waitMs: number): Throttled => ({ waitSeconds: Math.max(1, Math.ceil(waitMs / 1000)) })
 
 const limitOf = (free: number, ...parts: (string | number)[]): Subject => ({
   id: digest(...parts),
@@ -56,6 +64,9 @@ export const subjects = {
   formerBrowsers: (accountId: number): Subject => limitOf(ACCOUNT.free, 'former browsers', accountId),
   /** Guessing the current password inside a session. */
   session: (accountId: number): Subject => limitOf(ACCOUNT.free, 'session', accountId),
+  /** Links for a forgotten password: those that an e-mail gets, and those that a network asks for. */
+  reset: (emailKey: string): Subject => limitOf(ACCOUNT.free, 'reset', emailKey),
+  resetFrom: (network: string, { loginLimit }: Limits): Subject => limitOf(loginLimit, 'reset from', network),
   signup: (network: string, { signupLimit }: Limits): Subject => limitOf(signupLimit, 'signup', network),
   taken: (network: string, { signupLimit }: Limits): Subject =>
     limitOf(Math.ceil(signupLimit / TAKEN_SHARE), 'taken', network)
@@ -71,6 +82,14 @@ export function waitAfter(failures: number[], { free }: Allowance, now: number):
   const wait = Math.min(LONGEST_WAIT_MS, FIRST_WAIT_MS * 2 ** (failures.length - free))
   return Math.max(0, Math.min(latest, now) + wait - now)
 }
+
+/** All by which failed logins of an account are counted, but for networks, which are others', too. */
+export const subjectsOf = ({ id, email }: { id: number; email: string }, proofs: Proof[]): Subject[] => [
+  subjects.account(emailKey(email)),
+  subjects.session(id),
+  subjects.formerBrowsers(id),
+  ...proofs.filter(({ accountId }) => accountId === id).map(({ nonce }) => subjects.browser(nonce))
+]
 
 export type LoginThrottle = ReturnType<typeof loginThrottle>
 

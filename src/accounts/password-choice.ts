@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs'
 import type { MessageKey } from '../i18n/index.ts'
+import { releaseFile } from '../release.ts'
 
-const LIST = new URL('../../lists/common-passwords.txt', import.meta.url)
+const LIST = releaseFile('lists/common-passwords.txt')
 
 /** Read at once, as a server that is ready needs nothing of its release's folder, which may be on a storage that fails. */
 let text = readFileSync(LIST, 'utf8')

@@ -11,7 +11,7 @@ export interface Account {
   password: string
 }
 
-export interface NewAccount {
+interface NewAccount {
   name: string
   email: string
   emailKey: string
@@ -27,19 +27,22 @@ export interface Identity {
 /** Instead of a password: whose account it was has deleted it, and what it had is being taken away. No password makes it. */
 const LEAVING = '*deleted: carrinho takes away what is left'
 
+/** Instead of a password: whose account it is signs in by OpenID Connect alone, by the login of this id. No password makes it. */
+export const noPasswordOf = (openIdLogin: string): string => `*openid: ${openIdLogin}`
+
+export const hasPassword = (stored: string | undefined): boolean => !stored?.startsWith(noPasswordOf(''))
+
 /** Accounts without a login key that are looked through at once. */
 const UNADOPTED = 1000
 
 const columns = { id: accounts.id, name: accounts.name, email: accounts.email, password: accounts.password }
-/** As this application and Werkzeug write hashes. */
-const HASHES = ['$argon2id$%', 'pbkdf2:%$%$%', 'scrypt:%$%$%', 'sha%$%$%', 'md5$%$%']
+/** As this application and Werkzeug write hashes; and what stands in the place of one. */
+const HASHES = [`${noPasswordOf('')}%`, '$argon2id$%', 'pbkdf2:%$%$%', 'scrypt:%$%$%', 'sha%$%$%', 'md5$%$%']
 
 const countOf = async (db: Db, condition?: SQL): Promise<number> => {
   const [row] = await db.select({ n: count() }).from(accounts).where(condition)
   return row?.n ?? 0
 }
-
-export type AccountStore = typeof accountStore
 
 /** `clientes`: who has lists. */
 export const accountStore = {

@@ -5,8 +5,8 @@ import { cleanEmail, emailKey, fitsKey, MAX_EMAIL } from '../login-key.ts'
 import { hasControl, isFarLonger, isLonger, isVisible, lengthOf } from '../text.ts'
 import { type Owner, weaknessOf } from './password-choice.ts'
 
-export const MIN_PASSWORD = 8
-export const MAX_PASSWORD = 256
+const MIN_PASSWORD = 8
+const MAX_PASSWORD = 256
 
 const email = ownText({ label: 'label.email', maxLength: MAX_EMAIL })
 const password = secret({ label: 'label.password' })
@@ -18,7 +18,7 @@ const signupSchema = Type.Object({
   password: secret({ label: 'label.password', ...newPassword })
 })
 export const signupForm = formOf(signupSchema, {
-  hidden: ['next'],
+  hidden: ['next', 'ask', 'sure'],
   own: {
     email: checkCleanEmail,
     password: (raw, form) => checkNewPassword(raw, { name: asText(form.name), email: asText(form.email) })
@@ -47,9 +47,21 @@ const identitySchema = Type.Object({
 
 /** `was_…`: what the page showed, so that nothing is changed that was not touched. */
 export const identityForm = formOf(identitySchema, {
-  hidden: ['was_name', 'was_email'],
+  hidden: ['was_name', 'was_email', 'ask', 'sure'],
   own: { email: checkCleanEmail, current: checkGivenPassword }
 })
+
+/**
+ * What somebody is called who comes with a name and an e-mail from elsewhere, by the rules for what is typed here: without a name that
+ * would do, by the e-mail. Undefined without an e-mail.
+ */
+export function identityFrom(name: string | undefined, email: string | undefined): Owner | undefined {
+  for (const tried of [name, email?.split('@')[0]]) {
+    const checked = identityForm.check({ name: tried, email, password: '-' })
+    if (checked.ok) return { name: checked.value.name, email: checked.value.email }
+  }
+  return undefined
+}
 
 /** Stands in for what was left as it was: that is not checked, as it may have come from another application. */
 const UNTOUCHED = { name: '-', email: 'a@b' }
@@ -73,14 +85,19 @@ export function checkIdentityChange(
   }
 }
 
-/** Checked below: what is right depends on whose password it is. */
+/** A new password, twice. Checked below: what is right depends on whose password it is. */
+const choice = {
+  next: secret({ field: 'new_password', label: 'label.newPassword', ...newPassword }),
+  again: secret({ field: 'new_password_again', label: 'label.repeatPassword' })
+}
 export const passwordForm = formOf(
-  Type.Object({
-    current: secret({ field: 'password', label: 'label.currentPassword' }),
-    next: secret({ field: 'new_password', label: 'label.newPassword', ...newPassword }),
-    again: secret({ field: 'new_password_again', label: 'label.repeatPassword' })
-  })
+  Type.Object({ current: secret({ field: 'password', label: 'label.currentPassword' }), ...choice })
 )
+/** For whoever has shown without a password whose account it is. */
+export const choiceForm = formOf(Type.Object(choice))
+
+/** Asks for a link to choose one. */
+export const forgottenForm = formOf(Type.Object({ email }), { own: { email: checkEmail } })
 
 export interface PasswordChangeInput {
   current: string
@@ -92,15 +109,28 @@ export function checkPasswordChange(
   owner: Owner
 ): Checked<PasswordChangeInput, 'password' | 'new_password' | 'new_password_again'> {
   const current = checkGivenPassword(form.password)
+  const choice = checkTwice(form, owner)
+  return gather({ password: current, ...choice }, () => ({
+    current: current.value ?? '',
+    next: choice.new_password.value ?? ''
+  }))
+}
+
+export function checkPasswordChoice(
+  form: RawForm,
+  owner: Owner
+): Checked<string, 'new_password' | 'new_password_again'> {
+  const choice = checkTwice(form, owner)
+  return gather(choice, () => choice.new_password.value ?? '')
+}
+
+function checkTwice(form: RawForm, owner: Owner) {
   const next = checkNewPassword(form.new_password, owner)
   const again: Field<string> =
     next.value !== undefined && !isSameText(form.new_password_again, next.value)
       ? { error: { key: 'field.passwordMismatch' } }
       : { value: next.value ?? '' }
-  return gather({ password: current, new_password: next, new_password_again: again }, () => ({
-    current: current.value ?? '',
-    next: next.value ?? ''
-  }))
+  return { new_password: next, new_password_again: again }
 }
 
 const isSameText = (raw: unknown, text: string): boolean =>

@@ -3,10 +3,10 @@ import { builtOnce, type Db } from '../store/db.ts'
 import { accounts, sessions } from '../store/tables.ts'
 
 /** Times are milliseconds since 1970. */
-export type SessionRow = typeof sessions.$inferSelect
+type SessionRow = typeof sessions.$inferSelect
 
 /** A session, and whose it is. */
-export interface LiveSession {
+interface LiveSession {
   accountId: number
   name: string
   email: string

@@ -3,6 +3,8 @@ import { isAbsolute, join, resolve } from 'node:path'
 import { ConfigError } from '../errors.ts'
 import { type Database, readDatabase } from './database-url.ts'
 import { type Env, EnvReader, isAddress, isHost, quote } from './env-reader.ts'
+import { type Mail, readMail } from './mail.ts'
+import { type OpenId, readOpenId } from './openid.ts'
 import { MIN_SECRET, readSecrets } from './session-secret.ts'
 
 /** Every wait for the database, in milliseconds. */
@@ -17,7 +19,7 @@ export interface DatabaseLimits {
 }
 
 /** How long a client may take, in milliseconds: balancers have limits of their own, but not everybody has a balancer. */
-export interface ClientLimits {
+interface ClientLimits {
   /** To send a request's headers. */
   headersMs: number
   /** To send all of a request. */
@@ -43,6 +45,12 @@ export interface Config {
   sessionIdleMs: number
   serverName: string
   serverRoute: string | undefined
+  /** Where people reach the site, as in https://lista.example: for links that leave it. */
+  publicUrl: string | undefined
+  /** Undefined: people sign in with a password only. */
+  openId: OpenId | undefined
+  /** How mail is sent; undefined: the site goes without. */
+  mail: Mail | undefined
   trustProxy: string[]
   /** Whether browsers that came over TLS shall come by nothing else, and to its subdomains neither. */
   hsts: 'on' | 'off' | 'subdomains'
@@ -55,6 +63,8 @@ export interface Config {
   apiLimit: number
   /** Whether there is `/cluster`, the page for demonstrations. */
   clusterPage: boolean
+  /** Whether the end of each page names the web server and the database node that answered. */
+  serverLine: boolean
   drainMs: number
   /** How long a database that no longer answers leaves this server ready: a short outage must not take all servers out of the balancer. */
   readyGraceMs: number
@@ -77,6 +87,7 @@ export function readConfig(env: Env = process.env): Config {
   const reader = new EnvReader(env)
   const dataDir = resolve(reader.path('DATA_DIR') ?? './data')
   const database = readDatabase(reader, dataDir)
+  const publicUrl = readPublicUrl(reader)
   const config: Config = {
     host: readHost(reader),
     port: reader.integer('PORT', 5000, 0, 65_535),
@@ -100,6 +111,9 @@ export function readConfig(env: Env = process.env): Config {
     sessionIdleMs: reader.integer('SESSION_IDLE_MS', 14 * DAY_MS, 1000, 400 * DAY_MS),
     serverName: readServerName(reader),
     serverRoute: readServerRoute(reader),
+    publicUrl,
+    openId: readOpenId(reader, publicUrl),
+    mail: readMail(reader, publicUrl),
     trustProxy: readTrustProxy(reader),
     hsts: reader.oneOf('HSTS', 'on', ['on', 'off', 'subdomains']),
     signup: reader.oneOf('SIGNUP', 'open', ['open', 'closed']),
@@ -107,6 +121,7 @@ export function readConfig(env: Env = process.env): Config {
     loginLimit: reader.integer('LOGIN_LIMIT', 50, 1, 10_000),
     apiLimit: reader.integer('API_LIMIT', 600, 1, 1_000_000),
     clusterPage: reader.oneOf('CLUSTER_PAGE', 'on', ['on', 'off']) === 'on',
+    serverLine: reader.oneOf('SERVER_LINE', 'off', ['on', 'off']) === 'on',
     drainMs: reader.integer('DRAIN_MS', 3000, 0, 600_000),
     readyGraceMs: reader.integer('READY_GRACE_MS', 10_000, 0, 600_000),
     logLevel: reader.oneOf('LOG_LEVEL', 'info', LOG_LEVELS),
@@ -135,6 +150,22 @@ function readHost(reader: EnvReader): string {
   const host = reader.text('HOST') ?? '0.0.0.0'
   if (!isHost(host)) reader.fail(`HOST: got ${quote(host)}, expects an address or a host name to listen on`)
   return host
+}
+
+function readPublicUrl(reader: EnvReader): string | undefined {
+  const given = reader.text('PUBLIC_URL')
+  if (given === undefined) return undefined
+  const url = URL.canParse(given) ? new URL(given) : undefined
+  const isSite =
+    url !== undefined &&
+    /^https?:$/.test(url.protocol) &&
+    url.pathname === '/' &&
+    !url.search &&
+    !url.hash &&
+    !url.username
+  if (isSite) return url.origin
+  reader.fail(`PUBLIC_URL: got ${quote(given)}, expects where people reach the site, as in https://lista.example`)
+  return undefined
 }
 
 function readFilesDir(reader: EnvReader, { engine }: Database, dataDir: string): Config['files'] {

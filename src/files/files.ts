@@ -11,7 +11,7 @@ const IDLE_MS = 30_000
 
 const NO_ROOM = new Set(['ENOSPC', 'EDQUOT', 'EFBIG'])
 
-export interface FilesFolder {
+interface FilesFolder {
   path: string
   /** It is this program's own, and made where it is not there. */
   isOwn: boolean
@@ -19,7 +19,7 @@ export interface FilesFolder {
   limitMs: number
 }
 
-export interface FilesEvents {
+interface FilesEvents {
   /** The folder went away, or is back. */
   changed(problem: FilesProblem | undefined, code: string | undefined): void
   /** A file is not what was put there. */

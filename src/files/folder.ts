@@ -25,7 +25,6 @@ const ASIDE = '.aside'
 const DRAFT = '.draft'
 const MARKS = '.servers'
 const FORGET_MARKS_MS = 24 * 60 * 60_000
-const PARTS = 256
 
 export const hashOf = (content: Uint8Array): string => createHash('sha256').update(content).digest('hex')
 
@@ -120,7 +119,7 @@ export function read(folder: string, hash: string, isShared: boolean): Uint8Arra
 }
 
 /** One of the 256 parts, so that no look at the folder takes long. */
-export function old(folder: string, part: number, olderThanMs: number, limit: number) {
+export function old(folder: string, part: number, olderThanMs: number, limit: number): string[] {
   const hashes = new Set<string>()
   const at = join(folder, part.toString(16).padStart(2, '0'))
   for (const name of unlessMissing(() => readdirSync(at)) ?? []) {
@@ -134,7 +133,7 @@ export function old(folder: string, part: number, olderThanMs: number, limit: nu
     if (HASH.test(hash) && isOld()) hashes.add(hash)
     if (hashes.size >= limit) break
   }
-  return { hashes: [...hashes], next: part + 1 < PARTS ? part + 1 : undefined }
+  return [...hashes]
 }
 
 /**

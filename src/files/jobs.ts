@@ -13,18 +13,15 @@ export interface Scaled {
   of: string
 }
 
-export interface Jobs {
+interface Jobs {
   /** Makes what is kept of a picture that somebody sent. */
   scale: { ask: { sent: Uint8Array }; answer: Scaled | { refused: NotTaken } }
   /** Keeps files under the hashes of what is in them; on the disk when it answers. */
   keep: { ask: { folder: string; contents: Uint8Array[]; make: boolean }; answer: string[] }
   /** A file; undefined where there is none. */
   read: { ask: { folder: string; hash: string; isShared: boolean }; answer: Uint8Array | undefined }
-  /** Hashes of files that nobody touched for `olderThanMs`, at most `limit` of a part of the folder; the next part, or none. */
-  old: {
-    ask: { folder: string; part: number; olderThanMs: number; limit: number }
-    answer: { hashes: string[]; next: number | undefined }
-  }
+  /** Hashes of files that nobody touched for `olderThanMs`, at most `limit` of one of the folder's 256 parts. */
+  old: { ask: { folder: string; part: number; olderThanMs: number; limit: number }; answer: string[] }
   /** Puts files out of the way that nobody touched for so long. Those that it did. */
   setAside: { ask: { folder: string; hashes: string[]; olderThanMs: number }; answer: string[] }
   /** Takes those away for good, but for those that are to be put back. */

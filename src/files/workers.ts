@@ -10,7 +10,7 @@ const MAX_WAITING = 30
 /** Until a job is begun: others come before it, and a process may have to be started. */
 const BEGIN_MS = 20_000
 
-export interface WorkersOptions {
+interface WorkersOptions {
   /** Processes that work at a time. */
   count: number
   /** After this long without a job they end. */

@@ -1,12 +1,12 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { extname } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { Negotiator } from '@fastify/accept-negotiator'
 import type { FastifyInstance } from 'fastify'
+import { releaseFile } from '../release.ts'
 import { isKnown } from './etags.ts'
 
-/** The build puts the hashed assets beside the code it makes of src/. */
-const FOLDER = fileURLToPath(new URL('../../dist/static', import.meta.url))
+/** The build puts the hashed assets beside the programs that it makes of src/. */
+const FOLDER = releaseFile('dist/static')
 
 const TYPES: Record<string, string> = {
   '.css': 'text/css; charset=utf-8',
@@ -54,6 +54,14 @@ export async function assets(app: FastifyInstance, names: AssetNames): Promise<v
   const there = new Set(readdirSync(FOLDER))
   const own = new Map([...names.values()].map(name => [name, readAsset(name, there)]))
   const negotiator = new Negotiator({ supportedValues: Object.keys(ENCODINGS) })
+
+  // Its address is the same in all releases, and above all pages, as it works for them.
+  app.get('/worker.js', (_request, reply) =>
+    reply
+      .header('cache-control', 'no-cache')
+      .type(TYPES['.js'] as string)
+      .send(own.get(names.get('worker.js') as string)?.plain)
+  )
 
   app.get<{ Params: { '*': string } }>('/static/*', (request, reply) => {
     const { '*': asked } = request.params

@@ -1,3 +1,4 @@
+import { createHmac, hkdfSync, timingSafeEqual } from 'node:crypto'
 import type { FastifyReply, FastifyRequest } from 'fastify'
 
 /** Browsers take a cookie of this prefix from this very host only, over TLS, for the whole site: nobody else can set it. */
@@ -24,8 +25,7 @@ export function sentValues(request: FastifyRequest, name: string): string[] {
 }
 
 /** Under the prefix, whatever is known of the way here: no browser sends those without TLS. */
-export const protectedValues = (request: FastifyRequest, name: string): string[] =>
-  sentValues(request, HOST_PREFIX + name)
+const protectedValues = (request: FastifyRequest, name: string): string[] => sentValues(request, HOST_PREFIX + name)
 
 /** The values of a cookie that count: where there is TLS, no other host can have set them. */
 export const ownValues = (request: FastifyRequest, name: string): string[] =>
@@ -59,4 +59,81 @@ export function unsetCookie(reply: FastifyReply, name: string): void {
     'set-cookie',
     lines.filter(line => !line.startsWith(`${name}=`))
   )
+}
+
+/** What is signed. Each has a key of its own, so that nothing signed as one passes for another. */
+type Purpose = 'session' | 'form' | 'flash' | 'known' | 'openid'
+
+/** For each secret a key: the first signs, all verify. */
+export const keysFor = (purpose: Purpose, secrets: string[]): Buffer[] =>
+  secrets.map(secret => Buffer.from(hkdfSync('sha256', secret, '', `carrinho ${purpose}`, 32)))
+
+export interface Signer {
+  /** 43 characters that go into a cookie or a URL as they are. */
+  sign(text: string): string
+  /** Which key signed it, 0 for today's; undefined when none of them did. */
+  signedBy(text: string, signature: string): number | undefined
+}
+
+export function createSigner(keys: (string | Buffer)[]): Signer {
+  const [today] = keys
+  if (today === undefined) throw new Error('nothing to sign with')
+  const signature = (text: string, key: string | Buffer) => createHmac('sha256', key).update(text).digest('base64url')
+  return {
+    sign: text => signature(text, today),
+    signedBy(text, given) {
+      const bytes = Buffer.from(given)
+      const index = keys.findIndex(key => {
+        const expected = Buffer.from(signature(text, key))
+        return expected.length === bytes.length && timingSafeEqual(expected, bytes)
+      })
+      return index < 0 ? undefined : index
+    }
+  }
+}
+
+export const SESSION_COOKIE = 'carrinho_session'
+
+/** What a cookie proves. Whether that session is live, the database tells. */
+export interface SessionProof {
+  id: string
+  /** By a cookie that no other host can have set. */
+  isProtected: boolean
+  /** The browser is to get a new cookie, before the secret or the name of this one counts no more. */
+  isOld: boolean
+}
+
+/** Apache's `stickysession` takes what follows the first dot for the route, so an id `abc.web1` is sent as `abc~signature.web1`. */
+const SIGNED_ID = /^([\w-]{32})~([\w-]{43})((?:\.[\w-]{1,64})?)$/
+/** Of one browser; with more, somebody keeps the database busy. */
+const MAX_PROOFS = 4
+
+/** Session ids, signed into cookies and read from them. */
+export function sessionCookies(secrets: string[]) {
+  const keys = keysFor('session', secrets)
+  // The first releases signed with the secrets themselves: who signed in there, and was away since, still is signed in.
+  const { sign, signedBy } = createSigner([...keys, ...secrets])
+
+  return {
+    write: (id: string): string => `${id.slice(0, 32)}~${sign(id)}${id.slice(32)}`,
+
+    /** Each session once, as a browser may have a cookie of the first releases beside today's; the protected ones first. */
+    proofsIn(request: FastifyRequest): SessionProof[] {
+      const isTls = isSecure(request)
+      const proofs = new Map<string, SessionProof>()
+      const read = (cookie: string, isProtected: boolean) => {
+        const [, start = '', signature = '', route = ''] = SIGNED_ID.exec(cookie) ?? []
+        const id = start + route
+        const by = id === '' ? undefined : signedBy(id, signature)
+        if (by === undefined || proofs.has(id)) return
+        const isPlainOverTls = isTls && !isProtected
+        // Another host of the domain may have planted it, so that only those of the first releases count.
+        if (isPlainOverTls && by < keys.length) return
+        proofs.set(id, { id, isProtected, isOld: isPlainOverTls || by % keys.length > 0 })
+      }
+      for (const cookie of protectedValues(request, SESSION_COOKIE)) read(cookie, true)
+      for (const cookie of sentValues(request, SESSION_COOKIE)) read(cookie, false)
+      return [...proofs.values()].slice(0, MAX_PROOFS)
+    }
+  }
 }

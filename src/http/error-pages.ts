@@ -1,11 +1,11 @@
 import type { FastifyError, FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { AppError, badRequest, listGone, methodNotAllowed, notFound, unsupportedMedia } from '../errors.ts'
 import { type FormField, type RawForm, typed } from '../fields.ts'
+import { isForeign } from './csrf.ts'
 import type { FloodLog } from './flood-log.ts'
 import { translateFor, wantsJson } from './language.ts'
-import { localPath, pageOfForm } from './local-path.ts'
-import { isForeign } from './origin.ts'
-import { hasRoute } from './routes.ts'
+import { hasRoute, localPath, pageOfForm } from './local-path.ts'
+import { isFile } from './uploads.ts'
 
 /** Whatever went wrong, as an error meant for the person at the other end. */
 export function toAppError(error: unknown): AppError {
@@ -57,7 +57,7 @@ function allowedMethods(app: FastifyInstance, request: FastifyRequest): string[]
   return METHODS.filter(method => hasRoute(app, method, path))
 }
 
-export async function answerError(error: AppError, request: FastifyRequest, reply: FastifyReply): Promise<unknown> {
+async function answerError(error: AppError, request: FastifyRequest, reply: FastifyReply): Promise<unknown> {
   const t = translateFor(request)
   reply.status(error.statusCode).headers(error.headers)
   // An asset that is not there comes here from outside the site, where there are no pages.
@@ -67,12 +67,12 @@ export async function answerError(error: AppError, request: FastifyRequest, repl
     reply.header('cache-control', 'no-store')
     // Scripts send again with a fresh token, as people do with the page below.
     const fresh = error.code === 'csrf' && !isForeign(request) ? { csrfToken: reply.formToken() } : {}
-    return reply.send({ error: error.code, message: t(error.text), requestId: request.id, ...fresh })
+    return reply.send({ error: error.code, message: t(error.text, error.params), requestId: request.id, ...fresh })
   }
   const page = {
     status: error.statusCode,
     heading: t(error.title),
-    text: t(error.text),
+    text: t(error.text, error.params),
     requestId: request.id,
     retryAfterSeconds: error.retryAfterSeconds ?? null
   }
@@ -113,6 +113,8 @@ export function answerBarely(error: AppError, request: FastifyRequest, reply: Fa
 
 interface ResendForm {
   action: string
+  /** How it is encoded, as the route reads it. */
+  enctype: string
   fields: FormField[]
   /** Of the form's fields, by their names. */
   values: Record<string, string>
@@ -126,15 +128,17 @@ interface ResendForm {
  */
 function resendForm(error: AppError, request: FastifyRequest): ResendForm | null | undefined {
   if (error.code !== 'csrf' && error.statusCode !== 503 && error.statusCode !== 504) return undefined
-  if (request.routeOptions.config.holdsFile) return undefined
+  const { form, holdsFile } = request.routeOptions.config
+  // What was typed in the place of a file can be held, the file cannot.
+  if (holdsFile && !(form && request.body && !Object.values(request.body).some(isFile))) return undefined
   if (isForeign(request)) return null
   if (typeof request.body !== 'object' || request.body === null) return null
   const body = request.body as RawForm
-  const { form } = request.routeOptions.config
   const fields = Object.values(form?.fields ?? {}).filter(({ name }) => typeof body[name] === 'string')
   const shown = fields.filter(({ isSecret }) => !isSecret)
   return {
     action: localPath(request.url.split('?', 1)[0]) ?? '/',
+    enctype: holdsFile ? 'multipart/form-data' : 'application/x-www-form-urlencoded',
     fields,
     values: Object.fromEntries(shown.map(({ name }) => [name, typed(body, name)])),
     hidden: [...(form?.hidden ?? []), ...(form?.repeated ?? [])].flatMap(name =>

@@ -49,7 +49,7 @@ function decodeEscapes(text: string): string {
  * it escaped, or put U+FFFD in its place.
  * @throws AppError not_utf8
  */
-export function parseFields(text: string): RawForm {
+function parseFields(text: string): RawForm {
   const fields: RawForm = Object.create(null)
   for (const pair of text.split('&')) {
     if (pair === '') continue
@@ -65,7 +65,7 @@ export function parseFields(text: string): RawForm {
 }
 
 /** @throws AppError bad_request, not_utf8 */
-export function parseForm(body: Uint8Array): RawForm {
+function parseForm(body: Uint8Array): RawForm {
   const form = parseFields(decodeBytes(body))
   let count = 0
   for (const name in form) if (FORBIDDEN.has(name) || ++count > MAX_FIELDS) throw badRequest()

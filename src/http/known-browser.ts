@@ -1,10 +1,10 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
-import type { Proof, Recognised, Visitor } from '../accounts/accounts.ts'
+import type { Proof, Recognised, Visitor } from '../accounts/recognition.ts'
 import type { Config } from '../config/config.ts'
 import { newKey } from '../keys.ts'
 import { clientNetwork } from './client-network.ts'
-import { clearCookie, ownValues, setCookie } from './cookies.ts'
-import { createSigner, keysFor, type Signer } from './signing.ts'
+import { clearCookie, createSigner, keysFor, ownValues, type Signer, setCookie } from './cookies.ts'
+import { languageOf } from './language.ts'
 
 const COOKIE = 'carrinho_known'
 /** People of one household; the one who logged in longest ago is forgotten. */
@@ -44,7 +44,8 @@ function keep(request: FastifyRequest, reply: FastifyReply, proofs: Proof[]): vo
 
 export const visitorOf = (request: FastifyRequest): Visitor => ({
   network: clientNetwork(request.ip),
-  proofs: proofsOf(request)
+  proofs: proofsOf(request),
+  language: languageOf(request)
 })
 
 /** What none of our secrets signed is another site's on this host, or made up. */

@@ -22,9 +22,13 @@ function askedFor(request: FastifyRequest): Language {
 
 export const translateFor = (request: FastifyRequest): Translate => translator(languageOf(request))
 
+/** Whether JSON was sent. What people write in a page comes as a form, also from its scripts. */
+export const sentJson = ({ headers }: FastifyRequest): boolean =>
+  (headers['content-type'] ?? '').startsWith('application/json')
+
 /** Whether a program asked, not a person: it gets JSON, also for errors. */
 export function wantsJson(request: FastifyRequest): boolean {
   const accept = request.headers.accept
   if (accept?.includes('application/json')) return !accept.includes('text/html')
-  return !accept?.includes('text/html') && (request.headers['content-type'] ?? '').startsWith('application/json')
+  return !accept?.includes('text/html') && sentJson(request)
 }

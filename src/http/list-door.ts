@@ -1,8 +1,12 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
-import { notFound } from '../errors.ts'
-import { type ListAccess, ownList } from '../lists/access.ts'
+import { linkClosed, linkReads, notAllowed, notFound } from '../errors.ts'
+import { type ListAccess, type ListId, type Role, suffices } from '../lists/access.ts'
 import { parseId } from '../lists/ids.ts'
-import type { ListId } from '../lists/rows.ts'
+import type { ListInfo } from '../lists/items.ts'
+import { memberStore } from '../lists/member-queries.ts'
+import type { Sharing } from '../lists/sharing.ts'
+import { ownValues, setCookie } from './cookies.ts'
+import { translateFor } from './language.ts'
 
 /** The list of a request: whose it is, what the person who asks may do with it, and where its addresses begin. */
 interface RequestList extends ListAccess {
@@ -10,6 +14,10 @@ interface RequestList extends ListAccess {
 }
 
 declare module 'fastify' {
+  interface FastifyContextConfig {
+    /** What one has to be on the list of the route. By default a writer, and a reader for what only reads. */
+    needs?: Role
+  }
   interface FastifyRequest {
     /** Of routes behind `listDoor`. */
     list: RequestList
@@ -32,21 +40,41 @@ const ofPages: Addresses = { readId: parseId, baseOf }
 export const parseListId = (text: string): ListId | undefined =>
   text === 'first' ? 'first' : text === '0' ? 0 : parseId(text)
 
-/** The list that a route names; one without `:list` is about the first. @throws AppError not_found */
-export function findList({ account, params }: FastifyRequest, { readId, baseOf }: Addresses = ofPages): RequestList {
+/** The list that a route names; one without `:list` is about the first. @throws AppError not_found, not_allowed */
+export async function findList(
+  { account, db, method, params, routeOptions }: FastifyRequest,
+  { readId, baseOf }: Addresses = ofPages
+): Promise<RequestList> {
   const { list } = params as { list?: string }
   const id = list === undefined ? 'first' : readId(list)
   if (!account || id === undefined) throw notFound()
-  // Whether that account has such a list is found out by the query that reads it, or the transaction that changes it.
-  return { ...ownList(account.id, id), base: baseOf(id) }
+  const access = await memberStore.accessTo(db, account.id, id)
+  const isRead = method === 'GET' || method === 'HEAD'
+  if (!suffices(access.role, routeOptions.config.needs ?? (isRead ? 'reader' : 'writer'))) {
+    const [owner] = await memberStore.ofList(db, Number(id))
+    throw notAllowed(owner?.name ?? '')
+  }
+  return { ...access, base: baseOf(id) }
 }
 
 /** Sets `request.list` before a handler of this scope runs. */
 export function listDoor(scope: FastifyInstance, addresses?: Addresses): void {
   scope.decorateRequest('list')
-  scope.addHook('preHandler', (request, _reply, done) => {
-    request.list = findList(request, addresses)
-    done()
+  scope.addHook('preHandler', async request => {
+    request.list = await findList(request, addresses)
+  })
+}
+
+/** Sets `request.list` for whoever has a guest's link to it, signed in or not. */
+export function guestDoor(scope: FastifyInstance, { guestList }: Pick<Sharing, 'guestList'>): void {
+  scope.decorateRequest('list')
+  scope.addHook('preHandler', async request => {
+    const { token } = request.params as { token: string }
+    const access = await guestList(request.db, token)
+    if (!access) throw notFound()
+    if ('closed' in access) throw linkClosed()
+    if (request.method === 'POST' && access.role === 'reader') throw linkReads()
+    request.list = { ...access, base: `/p/${token}` }
   })
 }
 
@@ -65,3 +93,47 @@ export async function listPages(
     )
   }
 }
+
+/** What a page calls a list. One that nobody named is an account's first one, or was: others know it by its owner. */
+export function nameOfList(
+  request: FastifyRequest,
+  { name, isFirst, owner }: Pick<ListInfo, 'name' | 'isFirst' | 'owner'>
+): string {
+  if (name) return name
+  const t = translateFor(request)
+  return isFirst ? t('list.title') : t('list.ofOwner', { owner: owner ?? request.account?.name ?? '' })
+}
+
+const COOKIE = 'carrinho_list'
+const MAX_AGE_S = 400 * 86_400
+const LISTS = new Set(['/carrinho/', '/listas/:list/'])
+
+/** A browser remembers which list its account had open last: it opens first after the next login. It opens nothing to anybody. */
+export function rememberLastList(members: FastifyInstance): void {
+  members.addHook('onSend', (request, reply, _payload, done) => {
+    const { account, method, routeOptions, params } = request
+    const isShown =
+      method === 'GET' &&
+      reply.statusCode === 200 &&
+      LISTS.has(routeOptions.url ?? '') &&
+      String(reply.getHeader('content-type')).startsWith('text/html')
+    if (account && isShown) {
+      const { list = 'first' } = params as { list?: string }
+      const value = `${account.id}.${list}`
+      const known = ownValues(request, COOKIE)[0]
+      // Who never had another one open is led to the first one anyway.
+      if (known !== value && (known !== undefined || list !== 'first')) setCookie(reply, COOKIE, value, MAX_AGE_S)
+    }
+    done()
+  })
+}
+
+/** The number of the list that an account had open last in this browser; undefined for its first one. */
+export function lastListOf(request: FastifyRequest, accountId: number): number | undefined {
+  const [, owner, list] = /^(\d{1,10})\.([1-9]\d{0,9})$/.exec(ownValues(request, COOKIE)[0] ?? '') ?? []
+  return Number(owner) === accountId ? Number(list) : undefined
+}
+
+/** Where who logs in goes on, having wanted nothing else than the list. */
+export const afterLogin = (request: FastifyRequest, accountId: number, wanted: string): string =>
+  wanted === '/carrinho/' && lastListOf(request, accountId) !== undefined ? '/listas/ultima' : wanted

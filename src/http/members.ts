@@ -1,5 +1,5 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
-import type { Account } from '../accounts/accounts.ts'
+import type { Account } from '../accounts/recognition.ts'
 import { type RawForm, typed } from '../fields.ts'
 import { translateFor, wantsJson } from './language.ts'
 import { localPath, pageOfForm } from './local-path.ts'
@@ -59,7 +59,8 @@ function wanted(request: FastifyRequest): { page: string; kept?: PendingTicks } 
   if (rest?.ticks && asked && page.length + rest.ticks.path.length + asked.length + query.length <= MAX_LENGTH) {
     return { page: page + rest.ticks.path + asked + query, kept: 'boxes' }
   }
-  return { page: query === '' ? page : `${page}?${query.slice(1)}`, ...(asked && { kept: 'none' }) }
+  const address = query === '' ? page : page + (page.includes('?') ? query : `?${query.slice(1)}`)
+  return { page: address, ...(asked && { kept: 'none' }) }
 }
 
 /** A query of as many pairs as fit into an address behind a page's path of this `length`. */

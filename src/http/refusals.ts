@@ -1,14 +1,16 @@
+import { MAX_TOKENS } from '../accounts/tokens/rules.ts'
 import type { MessageKey, Params } from '../i18n/index.ts'
 import { MAX_ITEMS } from '../lists/items.ts'
 import { MAX_LISTS } from '../lists/lists.ts'
 import { MAX_OF_ACCOUNT, MAX_OF_ITEM } from '../lists/pictures/hashes.ts'
 import { MAX_QUANTITY } from '../lists/quantity.ts'
+import { MAX_INVITATIONS, MAX_MEMBERS } from '../lists/sharing.ts'
 import { MAX_SHOPS } from '../lists/shops/rules.ts'
 import { Problem, type ProblemCode } from './api/problem.ts'
 
 export interface RefusalTexts {
-  /** What the API answers; problem.ts has its status and texts. */
-  problem: ProblemCode
+  /** What the API answers; problem.ts has its status and texts. None where it cannot come to this. */
+  problem?: ProblemCode
   /** What pages answer programs, with the status 409. */
   error?: string
   /** What pages tell people. */
@@ -31,13 +33,14 @@ export const refusals = {
   outOfBounds: {
     problem: 'out_of_bounds',
     error: 'out_of_bounds',
-    key: 'lists.outOfBounds',
+    key: 'flash.outOfBounds',
     params: { max: MAX_QUANTITY }
   },
   sameList: { problem: 'same_list', error: 'same_list', key: 'lists.sameList' },
   firstList: { problem: 'first_list', error: 'first_list', key: 'lists.first' },
   tooManyLists: { problem: 'lists_full', error: 'too_many_lists', key: 'lists.tooMany', params: { max: MAX_LISTS } },
   tooManyShops: { problem: 'shops_full', error: 'too_many_shops', key: 'shops.tooMany', params: { max: MAX_SHOPS } },
+  tooManyTokens: { error: 'tokens_full', key: 'tokens.full', params: { max: MAX_TOKENS } },
   tooManyPictures: {
     problem: 'item_pictures_full',
     error: 'too_many',
@@ -50,6 +53,22 @@ export const refusals = {
     key: 'picture.accountFull',
     params: { max: MAX_OF_ACCOUNT }
   },
+  used: { problem: 'invitation_closed', error: 'used', key: 'invited.used' },
+  revoked: { problem: 'invitation_closed', error: 'revoked', key: 'invited.revoked' },
+  expired: { problem: 'invitation_closed', error: 'expired', key: 'invited.expired' },
+  tooManyMembers: {
+    problem: 'members_full',
+    error: 'too_many_members',
+    key: 'sharing.full',
+    params: { max: MAX_MEMBERS }
+  },
+  tooManyInvitations: {
+    problem: 'invitations_full',
+    error: 'too_many_invitations',
+    key: 'sharing.tooManyInvitations',
+    params: { max: MAX_INVITATIONS }
+  },
+  lastOwner: { problem: 'last_owner', error: 'last_owner', key: 'sharing.lastOwner' },
   undone: { problem: 'undone', error: 'undone', key: 'history.refused.undone' },
   tooOld: { problem: 'too_old', error: 'too_old', key: 'history.refused.tooOld' },
   overtaken: { problem: 'overtaken', error: 'overtaken', key: 'history.refused.overtaken' },
@@ -65,5 +84,6 @@ export const paramsOf = (code: ProblemCode): Params =>
 /** What the API answers. @param current how it is now, for who did not know */
 export function refusal(reason: Reason, current?: object): Problem {
   const { problem, params }: RefusalTexts = refusals[reason]
+  if (problem === undefined) throw new Error(`${reason} is no answer of the API`)
   return new Problem(problem, { ...(params && { params }), ...(current && { current }) })
 }

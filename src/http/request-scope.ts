@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import type { IncomingMessage, ServerResponse } from 'node:http'
+import { Socket } from 'node:net'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import type { Config } from '../config/config.ts'
 import { clientLeft, databaseElsewhere } from '../errors.ts'
@@ -77,6 +78,7 @@ export function requestScope(
   app.addHook('onSend', (request, reply, _payload, done) => {
     // Connections that balancers keep open move to the other servers before this one closes them.
     if (lifecycle.isDraining) reply.header('connection', 'close')
+    if (!request.raw.complete) letFinish(request.raw)
     const { node, roundTrips, databaseMs } = request.db
     if (roundTrips > 0) {
       if (node !== undefined) reply.header('x-database-node', node.replace(/[^\x20-\x7e]/g, '?'))
@@ -87,7 +89,9 @@ export function requestScope(
 
   app.addHook('onResponse', (request, reply, done) => {
     const { node, roundTrips, databaseMs } = request.db
-    const path = request.url.split('?', 1)[0] ?? '/'
+    const { url: route = '' } = request.routeOptions
+    // A link's token opens a list to whoever reads the log.
+    const path = route.includes(':token') ? route : (request.url.split('?', 1)[0] ?? '/')
     // What went well is for the balancer's log, which has the same request id.
     const { statusCode: status } = reply
     if (status < 400 && !logsAll) return done()
@@ -109,4 +113,20 @@ export function requestScope(
     else write()
     done()
   })
+}
+
+/**
+ * Lets clients see an answer that comes before they have sent all of their request, as that to a body which is too large. Node
+ * closes such a connection at once; what the client goes on sending is then answered with a reset, by which it may lose the answer.
+ * Here only our side is closed. What still comes is thrown away until the request is whole or its time is over
+ * (`CLIENT_REQUEST_MS`).
+ */
+function letFinish(request: IncomingMessage): void {
+  const { socket } = request
+  // Node calls it after the last answer of a connection.
+  socket.destroySoon = () => {
+    if (request.complete) return Socket.prototype.destroySoon.call(socket)
+    request.once('end', () => socket.destroy())
+    socket.end()
+  }
 }

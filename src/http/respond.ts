@@ -1,8 +1,9 @@
-import type { FastifyReply, FastifyRequest } from 'fastify'
+import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
+import type { Config } from '../config/config.ts'
 import type { FieldErrors } from '../fields.ts'
-import { type Flash, setFlash } from './flash.ts'
-import { wantsJson } from './language.ts'
-import { translateErrors } from './views.ts'
+import { isMessageKey, type Said, type Translate, textOf } from '../i18n/index.ts'
+import { clearCookie, createSigner, keysFor, ownValues, type Signer, setCookie } from './cookies.ts'
+import { translateFor, wantsJson } from './language.ts'
 
 /** What is wrong with a form, in the reader's language. */
 export interface Wrong {
@@ -51,7 +52,9 @@ export function respond(request: FastifyRequest, reply: FastifyReply, outcome: A
   if (toProgram && outcome.json !== undefined) {
     reply.header('cache-control', 'no-store')
     if (!('goTo' in outcome)) return outcome.json()
-    return reply.status(outcome.status ?? 200).send(outcome.json)
+    const offered = outcome.flash?.action
+    const action = offered && { action: actionIn(translateFor(request), offered) }
+    return reply.status(outcome.status ?? 200).send({ ...outcome.json, ...action })
   }
   if (!('goTo' in outcome)) return outcome.page()
   if (outcome.flash) setFlash(reply, outcome.flash)
@@ -73,4 +76,66 @@ function refuse(request: FastifyRequest, reply: FastifyReply, refused: Refused, 
     ...json,
     csrfToken: reply.formToken()
   })
+}
+
+/** Field errors in the reader's language, as the templates and JSON answers carry them. */
+function translateErrors(request: FastifyRequest, errors: FieldErrors): Record<string, string> {
+  const t = translateFor(request)
+  const texts: Record<string, string> = {}
+  for (const [field, error] of Object.entries(errors)) if (error) texts[field] = t(error.key, error.params)
+  return texts
+}
+
+const FLASH_COOKIE = 'carrinho_flash'
+const SHOWN_WITHIN_S = 60
+
+declare module 'fastify' {
+  interface FastifyInstance {
+    flashSigner: Signer
+  }
+}
+
+/** A button beside a message. It posts one field, such as `step=7:1000` to `/carrinho/quantidade`, with a token and a key. */
+export interface FlashAction extends Said {
+  path: string
+  name: string
+  value: string
+}
+
+export interface Flash extends Said {
+  kind: 'success' | 'info' | 'error'
+  /** The change that was made, and where it can be taken back. */
+  undo?: { path: string; version: number }
+  /** What else one may want to do now; scripts get it as `action` in the answer. */
+  action?: FlashAction
+}
+
+/** Messages for the next page, in a signed cookie: any web server may be the one that shows it. */
+export function flashes(app: FastifyInstance, { config }: { config: Config }): void {
+  app.decorate('flashSigner', createSigner(keysFor('flash', config.sessionSecrets)))
+}
+
+/** A message's button as pages and scripts have it. */
+export const actionIn = (t: Translate, action: FlashAction) => {
+  const { path, name, value } = action
+  return { text: textOf(t, action), path, name, value }
+}
+
+export function setFlash(reply: FastifyReply, flash: Flash): void {
+  const text = Buffer.from(JSON.stringify(flash)).toString('base64url')
+  setCookie(reply, FLASH_COOKIE, `${text}.${reply.server.flashSigner.sign(text)}`, SHOWN_WITHIN_S)
+}
+
+/** The message, once. One that none of our secrets signed is another site's on this host, and stays. */
+export function takeFlash(request: FastifyRequest, reply: FastifyReply): Flash | undefined {
+  for (const value of ownValues(request, FLASH_COOKIE)) {
+    const [text = '', signature = ''] = value.split('.')
+    if (request.server.flashSigner.signedBy(text, signature) === undefined) continue
+    clearCookie(reply, FLASH_COOKIE)
+    const flash = JSON.parse(Buffer.from(text, 'base64url').toString()) as Flash
+    // An older release may have signed it, and known other messages.
+    const said = [flash, ...(flash.also ?? []), ...(flash.action ? [flash.action] : [])]
+    return said.every(({ key }) => isMessageKey(key)) ? flash : undefined
+  }
+  return undefined
 }

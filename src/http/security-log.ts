@@ -1,6 +1,6 @@
 import type { FastifyRequest } from 'fastify'
 
-export type SecurityEvent =
+type SecurityEvent =
   | 'login'
   | 'login.failed'
   | 'login.throttled'
@@ -12,6 +12,10 @@ export type SecurityEvent =
   | 'password.changed'
   | 'password.wrong'
   | 'password.throttled'
+  | 'reset.asked'
+  | 'reset.throttled'
+  | 'reset.refused'
+  | 'password.reset'
   | 'sessions.ended'
   | 'name.changed'
   | 'email.changed'
@@ -19,7 +23,14 @@ export type SecurityEvent =
   | 'email.throttled'
   | 'data.copied'
   | 'account.deleted'
+  | 'openid.failed'
+  | 'openid.joined'
+  | 'openid.parted'
   | 'refused.owner'
+  | 'invitation.made'
+  | 'invitation.accepted'
+  | 'guest.linked'
+  | 'member.changed'
   | 'token.made'
   | 'token.revoked'
   | 'token.refused'
@@ -34,7 +45,13 @@ export interface About {
   /** The id of a token, never the token. */
   token?: string
   scope?: string
+  /** The number of a list, and of an account on it. */
+  list?: number
+  member?: number
+  role?: string
   why?: string
+  /** Where that was not the password. */
+  by?: 'openid'
 }
 
 /** What is refused without a look at it, and so may come by the thousand. */
@@ -42,8 +59,11 @@ const FLOODS = new Set<SecurityEvent>([
   'login.throttled',
   'signup.throttled',
   'password.throttled',
+  'reset.throttled',
+  'reset.refused',
   'email.throttled',
   'signup.closed',
+  'openid.failed',
   'token.refused'
 ])
 

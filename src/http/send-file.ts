@@ -51,7 +51,7 @@ export const sendKnown = (reply: FastifyReply, hash: string): FastifyReply => {
 const asBuffer = ({ buffer, byteOffset, length }: Uint8Array) => Buffer.from(buffer, byteOffset, length)
 
 /** One range, both ends included; `none`: it has nothing of that. Undefined, for several or for what is none: send it whole. */
-export function parseRange(header: string, size: number): { from: number; to: number } | 'none' | undefined {
+function parseRange(header: string, size: number): { from: number; to: number } | 'none' | undefined {
   const [, first, last] = /^bytes=(\d{0,15})-(\d{0,15})$/.exec(header.trim()) ?? []
   if (first === undefined || last === undefined || (first === '' && last === '')) return undefined
   if (first === '') {

@@ -1,18 +1,20 @@
 import type { ServerResponse } from 'node:http'
 import { Busboy } from '@fastify/busboy'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
-import { AppError, badRequest, foreignOrigin } from '../errors.ts'
+import { AppError, badRequest, foreignOrigin, tooBusy } from '../errors.ts'
 import type { RawForm } from '../fields.ts'
+import { isForeign } from './csrf.ts'
+import { MAX_BODY_BYTES } from './forms.ts'
 import { sendToLogin } from './members.ts'
-import { isForeign } from './origin.ts'
 
-/** A file in a form; its bytes, or why they were not kept. Its name and type are what somebody says, and are not read. */
+/** A file in a form; its bytes, or why they were not kept. Its name is what somebody says, and names no file here. */
 export interface Upload {
   bytes?: Buffer
+  name?: string
   refused?: 'tooLarge' | 'busy'
 }
 
-export interface UploadLimits {
+interface UploadLimits {
   /** Of one file. */
   bytes: number
   /** Of all files that are held in memory at a time. */
@@ -58,15 +60,25 @@ const MAX_FORM_BYTES = 32 * 1024
 export const isUpload = (value: unknown): value is Upload =>
   typeof value === 'object' && value !== null && ('bytes' in value || 'refused' in value)
 
+/** Whether a file was chosen: browsers send an empty one where none was. */
+export const isFile = (value: unknown): value is Upload & { bytes: Buffer } =>
+  isUpload(value) && value.bytes !== undefined && value.bytes.length > 0
+
+/** In the address of the page of such a form: what was sent from there did not come along. */
+export const NOT_KEPT = 'escolher'
+
 /**
  * Forms with one file, on the routes of this scope alone. Who may not send one is refused before it is read: strangers, and
  * other sites' pages. Form tokens are looked at as everywhere, with nothing done before. A form that is too large fails with
- * `too_large`: by its `Content-Length` before it is read, otherwise as soon as it is.
+ * `too_large`: by its `Content-Length` before it is read, otherwise as soon as it is. `textBytes`: so long may a text be that comes
+ * in place of the file; where there is no room for the form it fails with `busy`.
  */
-export function uploads(app: FastifyInstance, room: UploadRoom): void {
+export function uploads(app: FastifyInstance, room: UploadRoom, { textBytes = 0 }: { textBytes?: number } = {}): void {
   app.addHook('onRequest', async (request, reply) => {
     if (request.method !== 'POST') return
     if (isForeign(request)) throw foreignOrigin()
+    // A text that is as short as those of other forms is read, and goes along to the login as they do.
+    if (textBytes > 0 && saidBytes(request) <= MAX_BODY_BYTES) return
     // Where that cannot be known the site says so, once the form is read.
     if (!request.account && !request.outage) return sendToLogin(request, reply)
   })
@@ -75,8 +87,10 @@ export function uploads(app: FastifyInstance, room: UploadRoom): void {
   app.addContentTypeParser(
     'multipart/form-data',
     (request, payload, done: (error: Error | null, body?: RawForm) => void) => {
-      const mostBytes = room.bytes + MAX_FORM_BYTES
+      const mostBytes = Math.max(room.bytes, textBytes) + MAX_FORM_BYTES
       if (saidBytes(request) > mostBytes) return done(tooLarge())
+      const isHeld = textBytes > 0
+      if (isHeld && !hold(request)) return done(tooBusy())
       let busboy: InstanceType<typeof Busboy>
       try {
         busboy = new Busboy({
@@ -85,7 +99,7 @@ export function uploads(app: FastifyInstance, room: UploadRoom): void {
             fileSize: room.bytes,
             files: 1,
             fields: MAX_FIELDS,
-            fieldSize: MAX_FIELD_BYTES,
+            fieldSize: Math.max(MAX_FIELD_BYTES, textBytes),
             fieldNameSize: 50,
             headerPairs: 10,
             headerSize: 2000
@@ -117,19 +131,20 @@ export function uploads(app: FastifyInstance, room: UploadRoom): void {
       payload.on('data', count)
       payload.once('error', () => end(badRequest()))
       busboy.on('field', (name: string, value: string, isNameCut: boolean, isCut: boolean) => {
-        if (isNameCut || isCut || name in form || name === '__proto__') end(badRequest('bad_field'))
+        if (isCut && textBytes > 0) end(tooLarge())
+        else if (isNameCut || isCut || name in form || name === '__proto__') end(badRequest('bad_field'))
         else form[name] = value
       })
-      busboy.on('file', (name, file) => {
+      busboy.on('file', (name, file, fileName) => {
         // Without a listener a form that is cut off in its file would end the process.
         file.on('error', () => end(badRequest()))
         if (name === undefined || name in form) {
           file.resume()
           return end(badRequest('bad_field'))
         }
-        const upload: Upload = {}
+        const upload: Upload = { name: fileName }
         form[name] = upload
-        if (!hold(request)) {
+        if (!isHeld && !hold(request)) {
           upload.refused = 'busy'
           file.resume()
           return

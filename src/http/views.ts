@@ -1,46 +1,59 @@
 import { readdirSync } from 'node:fs'
-import { fileURLToPath } from 'node:url'
 import view from '@fastify/view'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import nunjucks from 'nunjucks'
 import type { Config } from '../config/config.ts'
-import type { FieldErrors } from '../fields.ts'
-import { type Language, languageNames, languages, scriptTexts, textOf, timeElement, translator } from '../i18n/index.ts'
+import {
+  type Language,
+  languageNames,
+  languages,
+  scriptTexts,
+  type Translate,
+  textOf,
+  timeElement,
+  translator
+} from '../i18n/index.ts'
 import { newKey } from '../keys.ts'
 import type { Lifecycle } from '../lifecycle.ts'
+import { releaseFile } from '../release.ts'
 import type { AssetNames } from './assets.ts'
-import { takeFlash } from './flash.ts'
-import { languageOf, translateFor } from './language.ts'
-import { localPath, pageOfForm } from './local-path.ts'
-import { ReadyParts } from './ready-parts.ts'
-import { hasRoute } from './routes.ts'
+import { languageOf } from './language.ts'
+import { lastListOf } from './list-door.ts'
+import { hasRoute, localPath, pageOfForm } from './local-path.ts'
+import { actionIn, type Flash, takeFlash } from './respond.ts'
 
 declare module 'fastify' {
-  interface FastifyInstance {
-    /** A part of pages as HTML, with texts in this language. */
-    part(name: PartName, lang: Language, data: object): string
-  }
   interface FastifyReply {
     /** A page of views/ as HTML, with what every page needs beside `data`; to be returned from a handler. */
-    page(name: PageName, data?: Record<string, unknown>, ready?: ReadyParts): Promise<Buffer>
+    page(name: PageName, data?: Record<string, unknown>): Promise<string>
   }
 }
 
 export type PageName =
+  | 'import'
   | 'index'
   | 'login'
+  | 'openid-join'
   | 'signup'
   | 'logout'
+  | 'forgotten'
+  | 'reset'
   | 'list'
+  | 'new-item'
   | 'pending'
   | 'shops'
   | 'item'
   | 'pictures'
-  | 'suggestions'
+  | 'usual'
   | 'account'
   | 'leave'
+  | 'openid'
   | 'lists'
   | 'list-options'
+  | 'sharing'
+  | 'invitation'
+  | 'invited'
+  | 'guest'
   | 'move'
   | 'history'
   | 'as-it-was'
@@ -53,15 +66,13 @@ export type PageName =
   | 'server'
   | 'cluster'
   | 'error'
+  | 'offline'
   | 'resend'
-
-/** What pages are given as HTML. */
-type PartName = 'rows' | 'forms'
 
 /** How templates are written. */
 export const SPELLING = { autoescape: true, throwOnUndefined: true, trimBlocks: true, lstripBlocks: true }
 
-export const VIEWS = fileURLToPath(new URL('../../views', import.meta.url))
+export const VIEWS = releaseFile('views')
 
 export async function views(
   app: FastifyInstance,
@@ -82,38 +93,52 @@ export async function views(
         // None is read later, when the storage of the release's folder may stand still. Each is compiled when a page is first
         // made of it: all of them would be much of a server's start, and whether they compile is for the tests.
         for (const file of readdirSync(VIEWS)) if (file.endsWith('.njk')) env.getTemplate(file)
-        app.decorate('part', (name, lang, data) => env.render(`${name}.njk`, { t: translator(lang), ...data }))
       }
     }
   })
 
+  // At the address to which the provider sends back: what it is checked with is kept by the browser for that one.
+  const openId = config.openId ? { name: config.openId.name, url: `${config.openId.siteUrl}/login/openid` } : null
+
   // A browser asks for it before it has read any of the page.
   const preload = `</static/${assetNames.get('main.css')}>; rel=preload; as=style`
 
-  app.decorateReply('page', async function page(this: FastifyReply, name, data = {}, ready = new ReadyParts()) {
+  app.decorateReply('page', async function page(this: FastifyReply, name, data = {}) {
     const { request } = this
     const lang = languageOf(request)
     const t = translator(lang)
     const flash = takeFlash(request, this)
     const account = request.account
     this.headers({ 'cache-control': 'no-store', link: preload })
-    const html = await this.viewAsync(name, {
+    return this.viewAsync(name, {
       lang,
       languages: languageChoices[lang],
       t,
       scriptTexts: scriptTextsIn[lang],
       time: timeIn[lang],
       path: pagePath(request),
-      csrfToken: data.csrfToken ?? this.formToken(),
+      csrfToken: this.formToken(),
       account: account ? { id: account.id, name: account.name, email: account.email } : null,
       server: lifecycle.serverName,
+      lastList: account && lastListOf(request, account.id) !== undefined ? '/listas/ultima' : '/carrinho/',
+      serverLine: config.serverLine,
       clusterPage: config.clusterPage,
+      openId,
       databaseNode: request.db.node ?? null,
-      flash: flash ? { kind: flash.kind, text: textOf(t, flash), undo: flash.undo ?? null, operation: newKey() } : null,
+      flash: flash ? flashOnPage(flash, t) : null,
       ...data
     })
-    return ready.fill(html)
   })
+}
+
+/** A message with its buttons; that for undoing is the last one. */
+function flashOnPage(flash: Flash, t: Translate) {
+  const { kind, undo, action } = flash
+  const actions = [
+    ...(action ? [{ ...actionIn(t, action), isUndo: false }] : []),
+    ...(undo ? [{ text: t('undo.button'), path: undo.path, name: 'version', value: undo.version, isUndo: true }] : [])
+  ]
+  return { kind, text: textOf(t, flash), actions, operation: newKey() }
 }
 
 const perLanguage = <T>(make: (language: Language) => T): Record<Language, T> => ({
@@ -139,12 +164,4 @@ function pagePath(request: FastifyRequest): string {
   if (page !== undefined) return page
   const path = url.split('?', 1)[0] ?? '/'
   return hasRoute(server, 'GET', path) ? path : '/'
-}
-
-/** Field errors in the reader's language, as the templates and JSON answers carry them. */
-export function translateErrors(request: FastifyRequest, errors: FieldErrors): Record<string, string> {
-  const t = translateFor(request)
-  const texts: Record<string, string> = {}
-  for (const [field, error] of Object.entries(errors)) if (error) texts[field] = t(error.key, error.params)
-  return texts
 }

@@ -132,6 +132,8 @@ const formats = (options: Intl.DateTimeFormatOptions): Record<Language, Intl.Dat
 })
 
 const dateTimeFormats = formats({ ...timeLooks.moment, timeZoneName: 'short' })
+const shortDateFormats = formats(timeLooks.date)
+const hourFormats = formats({ ...timeLooks.hour, timeZoneName: 'short' })
 const dateFormats = formats(timeLooks.day)
 const timeFormats = formats({ timeStyle: 'long' })
 
@@ -153,8 +155,12 @@ export const timeElement =
   (language: Language) =>
   (at: number | string, look: TimeLook = 'moment'): string => {
     const date = new Date(at)
-    const text =
-      look === 'day' ? `${formatDate(language, date)} (${zoneOf(language, date)})` : formatDateTime(language, date)
+    const text = {
+      moment: () => formatDateTime(language, date),
+      hour: () => hourFormats[language].format(date),
+      date: () => `${shortDateFormats[language].format(date)} (${zoneOf(language, date)})`,
+      day: () => `${formatDate(language, date)} (${zoneOf(language, date)})`
+    }[look]()
     return `<time datetime="${date.toISOString()}" data-look="${look}">${text}</time>`
   }
 

@@ -1,13 +1,32 @@
-import type { ListId, ListRef } from './conditions.ts'
+import { and, eq, exists, gt, isNull, or, type Placeholder, type SQL, sql } from 'drizzle-orm'
+import type { Db } from '../store/db.ts'
+import { invitations, lists, members, type Role } from '../store/tables.ts'
 
-/** What somebody may do with a list: read it, write on it, or, as its owner, also share and remove it. */
-export type Role = 'owner' | 'writer' | 'reader'
+export type { MemberRole, Role } from '../store/tables.ts'
+
+/** A list by its number, or the account's first one, which also has the number 0 as it may not be there yet. */
+export type ListId = 'first' | number
+
+/** A list as somebody asks for it: whose it is, and which of that account's lists. */
+export interface ListRef {
+  ownerId: number
+  id: ListId
+  /** Who changes it. Somebody other than its owner has to be a member then who may. */
+  actorId?: number
+  /** The id of the link by which a guest changes it, who is no member. */
+  guestLink?: string
+}
 
 /** A list and who asks for it. The owner stands in every query; the actor is whom a change names, and whose its key is. */
 export interface ListAccess extends ListRef {
   actorId: number
   role: Role
+  /** The owner's name, where that is somebody else. */
+  owner?: string
 }
+
+/** Whom changes name that a guest made, by a link and without an account. No account has this number. */
+export const GUEST = 0
 
 /** One of an account's own lists. */
 export const ownList = (accountId: number, id: ListId = 'first'): ListAccess => ({
@@ -16,3 +35,49 @@ export const ownList = (accountId: number, id: ListId = 'first'): ListAccess => 
   actorId: accountId,
   role: 'owner'
 })
+
+const RANKS: readonly Role[] = ['reader', 'writer', 'owner']
+
+/** Whether who has one role may do what needs another. */
+export const suffices = (role: Role, needed: Role): boolean => RANKS.indexOf(role) >= RANKS.indexOf(needed)
+
+export const isFirst = (list: ListId | Placeholder): list is 'first' | 0 => list === 'first' || list === 0
+
+type Asked = { [K in 'ownerId' | 'id']: ListRef[K] | Placeholder }
+
+/** Where a row of `lists` is the list asked for. */
+export const isList = ({ ownerId, id }: Asked): SQL | undefined =>
+  isFirst(id) ? eq(lists.firstOf, ownerId) : and(eq(lists.id, id), eq(lists.ownerId, ownerId), isNull(lists.removedAt))
+
+/** Where a link can still be used. */
+export const isOpenLink = (now: number): SQL | undefined =>
+  and(
+    isNull(invitations.revokedAt),
+    gt(invitations.expiresAt, now),
+    or(isNull(invitations.usedAt), eq(invitations.isReusable, 1))
+  )
+
+/**
+ * Where the actor may write on the list in `lists`; asked in the transaction that writes, as a member may have been removed
+ * meanwhile, and a guest's link revoked.
+ */
+export function mayWrite(tx: Db, { ownerId, actorId = ownerId, guestLink }: ListRef): SQL | undefined {
+  if (actorId === ownerId) return undefined
+  if (guestLink !== undefined) {
+    const isIt = and(eq(invitations.id, guestLink), eq(invitations.listId, lists.id), eq(invitations.role, 'writer'))
+    const open = and(isIt, isOpenLink(Date.now()))
+    return exists(tx.select({ role: invitations.role }).from(invitations).where(open))
+  }
+  const isWriter = and(eq(members.listId, lists.id), eq(members.accountId, actorId), eq(members.role, 'writer'))
+  return exists(tx.select({ role: members.role }).from(members).where(isWriter))
+}
+
+/** Whether anybody but its owner uses the list in `lists`, or may by a guest's link. */
+export const isShared = (db: Db): SQL => {
+  const isGuests = and(eq(invitations.listId, lists.id), eq(invitations.isGuest, 1))
+  const member = exists(db.select({ id: members.listId }).from(members).where(eq(members.listId, lists.id)))
+  return sql`(${member} or ${exists(db.select({ id: invitations.listId }).from(invitations).where(isGuests))})`
+}
+
+/** What the items of a list in `lists` have in `listId`: the first list may be asked for by its number, too. */
+export const placeOfItems: SQL = sql`case when ${lists.firstOf} is null then ${lists.id} else 0 end`

@@ -1,15 +1,15 @@
 import type { Store } from '../open-store.ts'
-import type { DbSession } from '../store/db-session.ts'
+import type { Db, DbSession } from '../store/db-session.ts'
 import { CalledOff } from '../store/failures.ts'
 import type { ListAccess } from './access.ts'
-import { addAll } from './adding.ts'
-import type { Detail, ItemChange } from './change-detail.ts'
-import { type ItemContent, isQuantity } from './item-content.ts'
-import { itemForm } from './item-schema.ts'
+import { type Detail, differenceOf, type ItemChange, type ItemContent } from './change-detail.ts'
+import { askedBy, type Done, type Refused, resultOf } from './changes.ts'
+import { itemForm, MAX_ITEMS } from './item-schema.ts'
 import { knownNames } from './known-names.ts'
-import type { Addition } from './listeners.ts'
-import { askedBy, type Done, type Refused, resultOf } from './outcomes.ts'
-import { listRows } from './rows.ts'
+import { merge } from './merging.ts'
+import { isQuantity } from './quantity.ts'
+import type { Entry } from './quick-entry/line.ts'
+import { contentOf, type Item, listRows, type OpenList } from './rows.ts'
 
 export type NewItem = Pick<ItemContent, 'type' | 'thousandths' | 'unit' | 'shop' | 'note'> &
   Partial<Pick<ItemContent, 'uid'>> & {
@@ -18,6 +18,11 @@ export type NewItem = Pick<ItemContent, 'type' | 'thousandths' | 'unit' | 'shop'
     /** The line as a person wrote it. All of it may turn out to be a name. @see knownNames */
     written?: string
   }
+
+/** What a line says that somebody wrote. */
+export const itemOf = ({ name, thousandths, unit, shop, note, done }: Entry): NewItem => ({
+  ...{ type: name, thousandths, unit, shop, note, done }
+})
 
 /** What an addition came to: a new item, or more of one that was there. */
 export type Added = ItemChange & {
@@ -37,82 +42,185 @@ function digestOfOlder(added: readonly NewItem[]): string | undefined {
   return itemForm.digest({ type, quantity: thousandths / 1000, shop, note })
 }
 
-/** The items that additions became, each once. `each` has for each addition its place in `items`. */
+/** What is to buy already, and was not counted once more. */
+export interface Again {
+  /** The place of the addition among those that were asked for. */
+  index: number
+  asked: ItemContent
+  item: Item
+}
+
+/** The items that additions became, each once. `each` has for each addition its place in `items`; −1: it changed none. */
 export interface Additions {
   items: Added[]
   each: number[]
-  /** What was added, where a name that the account knows changed it. Only the request that added it knows this. */
+  /** Only the request that added it knows this. */
+  again?: readonly Again[]
+  /** What was added, as far as it was completed by what the account knows. Only the request that added it knows this. */
   settled?: readonly ItemContent[]
 }
+
+interface Adding {
+  key?: string | undefined
+  /** An item that the list has already, by name, unit and shop, becomes more, and is to buy again if it was ticked off. */
+  merge?: boolean
+}
+
+interface Writing extends Adding {
+  /** What is to buy already is told, not counted, and what has no shop gets that where it was bought last. */
+  isWritten?: boolean
+  /** What has no shop is of this one; empty: of none. */
+  shop?: string | undefined
+  /** Items that go in the same change, if they are there: they were another reading of the same text. */
+  insteadOf?: readonly number[]
+}
+
+type NotAdded = { status: 'full' | 'uidTaken' | 'uidTwice' | 'outOfBounds' }
+/** All of it is to buy already. Nothing was done, and the key is free. */
+type AllAgain = { status: 'again'; again: readonly Again[] }
 
 export function addingRules({ changes, remembered }: Store) {
   const withKnownNames = knownNames({ remembered })
 
-  return {
-    /**
-     * Adds items as one change, all of them or none. With `merge`, an item that the list has already, by name, unit and shop,
-     * becomes more, and is to buy again if it was ticked off.
-     */
-    async addItems(
-      db: DbSession,
-      where: ListAccess,
-      added: readonly NewItem[],
-      { key, merge = false }: { key?: string | undefined; merge?: boolean } = {}
-    ): Promise<Done<Additions> | Refused | { status: 'full' | 'uidTaken' | 'uidTwice' | 'outOfBounds' }> {
-      const uids = added.flatMap(({ uid }) => uid ?? [])
-      const ticked = added.flatMap(({ done }, index) => (done ? [index] : []))
-      const asked = askedBy(
-        where.actorId,
-        key,
-        'add items',
-        where.id,
-        String(merge),
-        uids.join(),
-        ...added.flatMap(({ type, thousandths, unit, shop, note }) => [type, thousandths, unit, shop, note]),
-        ...(ticked.length > 0 ? ['ticked', ticked.join()] : [])
-      )
-      const known = uids.length > 0 || where.id !== 'first' ? undefined : digestOfOlder(added)
-      if (known !== undefined) asked.digest = known
-      if (!added.every(({ thousandths }) => isQuantity(thousandths))) return { status: 'outOfBounds' }
-      const contents = added.map(({ uid = null, type, thousandths, unit, shop, note, done }) => ({
-        ...{ uid, type, thousandths, unit, shop, note },
-        doneAt: done ? asked.at : null,
-        pictures: null
-      }))
-      const shops = new Map<number, string>()
-      const written = added.map(one => one.written ?? '')
-      let settled: readonly ItemContent[] = contents
-      const outcome = await changes.decide<{ status: 'full' | 'uidTaken' | 'uidTwice' | 'outOfBounds' }>(
-        db,
-        asked,
-        where,
-        async (tx, list) => {
-          if (new Set(uids).size < uids.length) throw new CalledOff({ status: 'uidTwice' })
-          if (await listRows.hasUid(tx, list, uids)) throw new CalledOff({ status: 'uidTaken' })
-          const detail = await addAll(tx, list, contents, merge, {
-            grown: (id, { shop }) => shops.set(id, shop),
-            async settle(there) {
-              settled = await withKnownNames(tx, where.actorId, contents, written, there)
-              return settled
-            }
-          })
-          return { kind: 'add', detail, added: settled } satisfies Addition
+  const add = async (
+    db: DbSession,
+    list: ListAccess,
+    added: readonly NewItem[],
+    { key, merge = false, isWritten = false, shop: here, insteadOf = [] }: Writing
+  ): Promise<Done<Additions> | Refused | NotAdded | AllAgain> => {
+    const uids = added.flatMap(({ uid }) => uid ?? [])
+    const ticked = added.flatMap(({ done }, index) => (done ? [index] : []))
+    const asked = askedBy(
+      list.actorId,
+      key,
+      'add items',
+      list.id,
+      String(merge),
+      uids.join(),
+      ...added.flatMap(({ type, thousandths, unit, shop, note }) => [type, thousandths, unit, shop, note]),
+      ...(ticked.length > 0 ? ['ticked', ticked.join()] : []),
+      ...(insteadOf.length > 0 ? ['instead of', insteadOf.join()] : [])
+    )
+    const known = uids.length + insteadOf.length > 0 || list.id !== 'first' ? undefined : digestOfOlder(added)
+    if (known !== undefined) asked.digest = known
+    if (!added.every(({ thousandths }) => isQuantity(thousandths))) return { status: 'outOfBounds' }
+    const contents = added.map(({ uid = null, type, thousandths, unit, shop, note, done }) => ({
+      ...{ uid, type, thousandths, unit, shop: shop || (here ?? ''), note },
+      doneAt: done ? asked.at : null,
+      pictures: null
+    }))
+    const shops = new Map<number, string>()
+    const texts = added.map(one => one.written ?? '')
+    let settled: readonly ItemContent[] = contents
+    let again: Again[] = []
+    const outcome = await changes.decide<NotAdded | AllAgain>(db, asked, list, async (tx, list) => {
+      if (new Set(uids).size < uids.length) throw new CalledOff({ status: 'uidTwice' })
+      if (await listRows.hasUid(tx, list, uids)) throw new CalledOff({ status: 'uidTaken' })
+      const replaced = [...(await listRows.some(tx, list, insteadOf)).values()]
+      const gone = await listRows.removeAll(tx, list, replaced)
+      again = []
+      const { items, each } = await addAll(tx, list, contents, merge, {
+        grown: (id, { shop }) => shops.set(id, shop),
+        ...(isWritten && {
+          again: (index: number, item: Item) => again.push({ index, asked: settled[index] as ItemContent, item })
+        }),
+        async settle(there) {
+          const fillsShops = isWritten && here === undefined
+          const names = [...there, ...replaced]
+          settled = await withKnownNames(tx, asked.actorId, { contents, texts, fillsShops }, names)
+          return settled
         }
-      )
-      // A repeated request ran on the list that the first one left, before its key was found. What it saw there is no result.
-      return resultOf(outcome, made => ({
-        ...additionsIn(made, outcome.status === 'done' ? shops : undefined),
-        ...(settled !== contents && { settled })
-      }))
-    }
+      })
+      if (items.length + gone.length === 0) throw new CalledOff<AllAgain>({ status: 'again', again })
+      return {
+        kind: 'add',
+        detail: { items: [...items, ...gone], ...(each && { each }) },
+        added: settled.filter((_, index) => !again.some(one => one.index === index))
+      }
+    })
+    // A repeated request ran on the list that the first one left, before its key was found. What it saw there is no result.
+    return resultOf(outcome, made => ({
+      ...additionsIn(made, outcome.status === 'done' ? shops : undefined),
+      ...((isWritten || settled !== contents) && { settled }),
+      ...(outcome.status === 'done' && again.length > 0 && { again })
+    }))
+  }
+
+  return {
+    /** Adds items as one change, all of them or none. */
+    addItems: (db: DbSession, list: ListAccess, added: readonly NewItem[], how: Adding = {}) =>
+      add(db, list, added, how) as Promise<Done<Additions> | Refused | NotAdded>,
+
+    /** The same of what people write in a page. */
+    addWritten: add
   }
 }
 
 /** What a change added. @param shops where the items are bought that it added to */
 export const additionsIn = ({ detail }: { detail: Detail }, shops?: ReadonlyMap<number, string>): Additions => {
-  const items = detail.items.map(item => {
-    const shop = shops?.get(item.id)
-    return { ...item, merged: item.before !== null, ...(shop !== undefined && { shop }) }
-  })
+  // What they took the place of comes after them.
+  const items = detail.items
+    .filter(({ after }) => after !== null)
+    .map(item => {
+      const shop = shops?.get(item.id)
+      return { ...item, merged: item.before !== null, ...(shop !== undefined && { shop }) }
+    })
   return { items, each: detail.each ?? items.map((_, place) => place) }
+}
+
+/** @param has the number of items on the list, if it is known @throws CalledOff when `count` more are too many for a list */
+export async function makeRoom(tx: Db, list: OpenList, count: number, has?: number): Promise<void> {
+  if (count > 0 && (has ?? (await listRows.count(tx, list))) + count > MAX_ITEMS)
+    throw new CalledOff({ status: 'full' })
+}
+
+interface Growing {
+  /** Called with each item that was there before and became more. */
+  grown?: (id: number, now: ItemContent) => void
+  /** Called with each addition that is to buy already, by its place, and its item: it is not counted. Without it all are. */
+  again?: (index: number, item: Item) => void
+  /** Returns what is added in the end. A name on the list may show that a number in front of it belongs to it. */
+  settle?: (there: readonly Pick<ItemContent, 'type' | 'unit'>[]) => Promise<readonly ItemContent[]>
+}
+
+/**
+ * Adds these to a list. Returns the items that changed, each once. `each` has for each addition its place among them, −1 where it
+ * changed none; it is left out where every addition became an item of its own.
+ */
+export async function addAll(
+  tx: Db,
+  list: OpenList,
+  given: readonly ItemContent[],
+  adds: boolean,
+  { grown = () => {}, again, settle = async () => given }: Growing = {}
+): Promise<Pick<Detail, 'items' | 'each'>> {
+  const there = adds ? (await listRows.all(tx, list)).toReversed() : []
+  const contents = await settle(there)
+  const plan = adds
+    ? merge(there, contents, contentOf, again === undefined)
+    : { changed: [], news: contents, each: undefined, again: [] }
+  if (!plan) throw new CalledOff({ status: 'outOfBounds' })
+  for (const index of plan.again) again?.(index, plan.changed[plan.each?.[index] ?? -1]?.item as Item)
+  await makeRoom(tx, list, plan.news.length, adds ? there.length : undefined)
+  // Lists have the newest first. What people write stands there as it was written: the first line has the highest number.
+  const inOrder = again ? plan.news.toReversed() : plan.news
+  const added = await listRows.add(tx, list, inOrder)
+  const ids = new Map(inOrder.map((now, place) => [now, added[place] as number]))
+  const items: ItemChange[] = []
+  /** The plan counts unchanged items, too. This has for each place in the plan that in `items`. */
+  const places: number[] = []
+  for (const { item, now } of plan.changed) {
+    const change = differenceOf(contentOf(item), now)
+    places.push(change ? items.length : -1)
+    if (!change) continue
+    grown(item.id, now)
+    await listRows.set(tx, list, item.id, now)
+    items.push({ id: item.id, ...change })
+  }
+  for (const now of plan.news) {
+    places.push(items.length)
+    items.push({ id: ids.get(now) as number, before: null, after: now })
+  }
+  const each = plan.each?.map(place => places[place] as number)
+  return !each || each.every((place, index) => place === index) ? { items } : { items, each }
 }

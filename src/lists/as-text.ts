@@ -1,16 +1,21 @@
 import { withoutUnseen } from '../text.ts'
-import { amountForLine, ONE } from './quantity.ts'
+import { amountForLine, ONE, unitFor } from './quantity.ts'
 import { readEntries } from './quick-entry/entries.ts'
-import { headingOf } from './quick-entry/headings.ts'
 import { type Entry, readLine } from './quick-entry/line.ts'
 import { looksNumbered } from './quick-entry/marks.ts'
+import { headingOf } from './quick-entry/shops.ts'
+import { betterSpelled, shopsKey, splitShops } from './shop-field.ts'
 
 export type TextItem = Omit<Entry, 'said' | 'line'>
 
 type Own = Omit<TextItem, 'shop' | 'note'>
 
-const isSame = (a: Own, b: Own): boolean =>
-  a.name === b.name && a.thousandths === b.thousandths && a.unit === b.unit && a.done === b.done
+/** Whether an item is read as it was; its unit is written as it is shown. */
+const isSame = (read: Own, { name, thousandths, unit, done }: Own): boolean =>
+  read.name === name &&
+  read.thousandths === thousandths &&
+  read.unit === unitFor(thousandths, unit) &&
+  read.done === done
 
 const clean = (text: string): string => withoutUnseen(text).trim()
 /** Rows of other applications, and older ones, may have what no line is read with. */
@@ -32,7 +37,8 @@ function written(
   return plain.find(isReadBack) ?? `"${name.replace(/"/g, '""')}" (${amount})`
 }
 
-function lineOf(item: TextItem, language: 'pt' | 'en' | 'es'): string {
+/** One item, without its shop and note, as a line of a list that is sent. */
+export function lineOf(item: TextItem, language: 'pt' | 'en' | 'es'): string {
   const mark = item.done ? '- [x] ' : '- '
   const isReadBack = (text: string) => {
     const { value } = readLine(mark + text)
@@ -47,11 +53,13 @@ function lineOf(item: TextItem, language: 'pt' | 'en' | 'es'): string {
 /** One item, without its note, as it is written into the field: `readEntries` makes the same of it. */
 export function asEntry(given: TextItem, language: 'pt' | 'en' | 'es'): string {
   const item = seen(given)
-  const lineWith = (text: string) => (item.done ? '[x] ' : '') + text + (item.shop && ` @${item.shop}`)
+  // Behind a comma another item may begin.
+  const shops = splitShops(item.shop).map(shop => ` @${shop}`)
+  const lineWith = (text: string) => (item.done ? '[x] ' : '') + text + shops.join('')
   const isReadBack = (text: string) => {
     const read = readEntries(lineWith(text))
-    const [entry] = read.ok ? read.entries : []
-    return entry !== undefined && isSame(entry, item) && entry.shop === item.shop
+    const [entry, second] = read.ok ? read.entries : []
+    return entry !== undefined && !second && isSame(entry, item) && entry.shop === item.shop
   }
   return lineWith(written(item, language, isReadBack))
 }
@@ -62,15 +70,17 @@ export function asEntry(given: TextItem, language: 'pt' | 'en' | 'es'): string {
  */
 export function listAsText(items: readonly TextItem[], language: 'pt' | 'en' | 'es'): string {
   // Without a shop they come first: what follows a heading is of that shop.
-  const groups = new Map<string, string[]>([['', []]])
+  const groups = new Map([['', { shop: '', lines: [] as string[] }]])
   for (const item of items.map(seen)) {
-    const lines = groups.get(item.shop) ?? []
-    groups.set(item.shop, lines)
-    lines.push(lineOf(item, language))
-    if (item.note) lines.push(...item.note.split('\n').map(line => `  > ${line}`))
+    const key = shopsKey(item.shop)
+    const group = groups.get(key) ?? { shop: item.shop, lines: [] }
+    groups.set(key, group)
+    group.shop = betterSpelled(group.shop, item.shop)
+    group.lines.push(lineOf(item, language))
+    if (item.note) group.lines.push(...item.note.split('\n').map(line => `  > ${line}`))
   }
-  return Array.from(groups)
-    .filter(([, lines]) => lines.length > 0)
-    .map(([shop, lines]) => [...(shop ? [`# ${shop}`] : []), ...lines].join('\n'))
+  return Array.from(groups.values())
+    .filter(({ lines }) => lines.length > 0)
+    .map(({ shop, lines }) => [...(shop ? [`# ${shop}`] : []), ...lines].join('\n'))
     .join('\n\n')
 }

@@ -1,4 +1,8 @@
-import type { ItemContent } from './item-content.ts'
+import type { itemContent, items, Role } from '../store/tables.ts'
+import type { ItemRef } from './ids.ts'
+
+/** What an item is, apart from where it stands. */
+export type ItemContent = Pick<typeof items.$inferSelect, keyof typeof itemContent> & { thousandths: number }
 
 /** What a change did to one item: only what changed of it. */
 export interface ItemChange {
@@ -20,15 +24,21 @@ export interface ListContent {
 export interface Detail {
   items: ItemChange[]
   list?: { before: Partial<ListContent>; after: Partial<ListContent> }
-  /** Of an undo: the change that it takes back; or that before which all since is taken back. */
+  /** Somebody's part in the list; null: none. The name is that of the moment, as an account may go. */
+  member?: { id: number; name: string; before: Role | null; after: Role | null }
+  /** Of an undo: the change that it takes back; or that before which all since is taken back; or both, of several in a row. */
   undoes?: number
   since?: number
+  /** Of an undo: it takes back an undo, and what that had taken back is in force again. */
+  again?: true
   /** Of a move: the same change on the other list. */
   pair?: { listId: number; version: number }
   /** Of an addition in which several became one: for each the place in `items` of what it became. */
   each?: number[]
   /** Of a copy: the list that it was copied from. */
   from?: number
+  /** Of the last list that came in a file: the numbers of all that came with it. */
+  imported?: number[]
   /** What somebody else had set to another value, and stayed so. */
   conflicts?: Conflict[]
 }
@@ -87,13 +97,35 @@ export const isTouched = ({ before, after }: ItemChange): boolean =>
   after === null ||
   Object.keys(after).some(name => after[name as keyof ItemContent] !== before[name as keyof ItemContent])
 
+/** Turns changes round, so that doing them undoes the given ones. */
+export const reversed = (items: readonly ItemChange[]): ItemChange[] =>
+  items.filter(isTouched).map(({ id, before, after }) => ({ id, before: after, after: before }))
+
 /** What differs between two; undefined where nothing does. */
 export function differenceOf(
-  before: ItemContent,
-  after: ItemContent
+  before: Partial<ItemContent>,
+  after: Partial<ItemContent>
 ): { before: Partial<ItemContent>; after: Partial<ItemContent> } | undefined {
   const names = (Object.keys(after) as (keyof ItemContent)[]).filter(name => before[name] !== after[name])
   if (names.length === 0) return undefined
-  const only = (content: ItemContent) => Object.fromEntries(names.map(name => [name, content[name]]))
+  const only = (content: Partial<ItemContent>) => Object.fromEntries(names.map(name => [name, content[name]]))
   return { before: only(before), after: only(after) }
 }
+
+const namesIn = ({ items }: Detail): Set<ItemRef | null | undefined> =>
+  new Set(items.flatMap(({ id, before, after }) => [id, before?.uid ?? after?.uid]))
+
+/** Those of `refs` that a change found. */
+export function foundOf<R extends ItemRef>(refs: readonly R[], detail: Detail): R[] {
+  const found = namesIn(detail)
+  return refs.filter(ref => found.has(ref))
+}
+
+/** Those of `refs` that a change did not find. */
+export function missingOf<R extends ItemRef>(refs: readonly R[], detail: Detail): R[] {
+  const found = namesIn(detail)
+  return refs.filter(ref => !found.has(ref))
+}
+
+/** The one item that a change is about. */
+export const idIn = ({ detail }: { detail: Detail }): number => (detail.items[0] as ItemChange).id

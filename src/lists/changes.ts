@@ -1,10 +1,11 @@
 import { and, eq } from 'drizzle-orm'
-import { digest } from '../keys.ts'
+import { digest, newKey } from '../keys.ts'
 import type { Db, DbSession } from '../store/db-session.ts'
 import { CalledOff } from '../store/failures.ts'
 import { type ChangeKind, changes } from '../store/tables.ts'
-import { type Detail, readDetail } from './change-detail.ts'
-import { type ListRef, listRows, type OpenList } from './rows.ts'
+import { GUEST, type ListRef } from './access.ts'
+import { type Detail, type ItemContent, readDetail } from './change-detail.ts'
+import { listRows, type OpenList } from './rows.ts'
 
 export interface Asked {
   /** The account that makes the change, which need not be the owner of the list. The key is this account's. */
@@ -38,9 +39,63 @@ export type Outcome<Refusal extends { status: string } = never> =
 export interface Decision {
   kind: ChangeKind
   detail: Detail
+  /** What is put on the list, as it was asked for, though it may become more of an item that is there. */
+  added?: readonly ItemContent[]
 }
 
-export type ChangeStore = ReturnType<typeof changeStore>
+/** A change that was made to a list. `detail.pair` names the other list of a move. */
+export interface ListChange extends Made, Required<Decision> {
+  /** The account that made it. */
+  actorId: number
+}
+
+/** Is told of a change after its commit, and returns at once: whoever made the change does not wait. */
+type ChangeListener = (change: ListChange) => void
+
+/** Keys that browsers make fit their column. A program may send a longer one, of which the digest is stored. */
+const storedKey = (operation: string): string => (/^[\w-]{1,42}$/.test(operation) ? operation : digest(operation))
+
+/** A request for a change. Without a key it gets a new one; `all` is what it asks for, of which a digest is stored. */
+export const askedBy = (actorId: number, key: string | undefined, ...all: (string | number)[]): Asked => ({
+  actorId,
+  key: storedKey(key ?? newKey()),
+  digest: digest(...all),
+  at: Date.now()
+})
+
+/** What is done only if it still is at one of these versions. */
+export interface Seen {
+  ifVersions?: readonly number[] | undefined
+}
+
+export const isStale = ({ ifVersions }: Seen, version: number): boolean =>
+  ifVersions !== undefined && !ifVersions.includes(version)
+
+/** The versions as `askedBy` takes them. Where any version will do, there is nothing to add to the digest. */
+export const versionsOf = ({ ifVersions }: Seen): string[] => (ifVersions === undefined ? [] : [ifVersions.join()])
+
+/**
+ * The word for an action in the digest of a request. Pages and the API have words of their own, and have to
+ * keep them: while servers change to another release, a request may reach an old one and its repetition a new one.
+ */
+export interface Verb {
+  verb?: string
+}
+
+/** Done, by this request or an earlier one; `version` names the change, to take it back. */
+export type Done<More = object> = { status: 'done' | 'already'; listId: number; version: number } & More
+/** Nothing was done, and the key is free. */
+export type Refused = { status: 'reused' } | { status: 'noList' }
+
+/** The result of a rule: of a change its number and `more`, otherwise the reason why nothing was done. */
+export function resultOf<R extends { status: string }, More>(
+  outcome: Outcome<R>,
+  more: (made: Made) => More
+): Done<More> | Refused | R {
+  if (!('detail' in outcome)) return outcome
+  const { status, listId, version } = outcome as { status: 'done' | 'already' } & Made
+  return { status, listId, version, ...more(outcome as Made) }
+}
 
 const REUSED = { status: 'reused' } as const
 const MAKE_TRIES = 5
@@ -131,48 +186,74 @@ export function changeStore() {
     const isEmpty = detail.items.length === 0 && Object.keys(detail).length === 1
     const itemId = detail.items.length === 1 ? (detail.items[0]?.id ?? null) : null
     try {
-      const told = isEmpty ? null : JSON.stringify(detail)
+      const text = isEmpty ? null : JSON.stringify(detail)
       await tx
         .insert(changes)
-        .values({ listId, version, accountId: actorId, key, digest, kind, at, itemId, detail: told })
+        .values({ listId, version, accountId: actorId, key, digest, kind, at, itemId, detail: text })
     } catch (error) {
       throw db.isDuplicate(error, 'change') ? new KeyUsed(undefined) : error
     }
     return { listId, version, detail }
   }
 
+  const listeners: { listener: ChangeListener; report: (error: unknown) => void }[] = []
+  const tell = (actorId: number, made: Made, { kind, added = [] }: Decision): void => {
+    // They learn for an account what it buys, and a guest has none.
+    if (actorId === GUEST) return
+    const { listId, version, detail } = made
+    for (const { listener, report } of listeners) {
+      try {
+        listener({ actorId, listId, version, kind, detail, added })
+      } catch (error) {
+        report(error)
+      }
+    }
+  }
+
+  /**
+   * Changes lists in one transaction: `unit` does it, and writes each change down with `write`. It may throw CalledOff with an
+   * outcome of its own: then nothing was done, and the key stays unused.
+   */
+  const compose = async <Refusal extends { status: string } = never>(
+    db: DbSession,
+    asked: Asked,
+    unit: (tx: Db, write: (list: OpenList, decision: Decision, part?: string) => Promise<Made>) => Promise<Made>
+  ): Promise<Outcome<Refusal>> => {
+    let decision: Decision | undefined
+    const outcome = await once<Refusal>(db, asked, () =>
+      db.transaction(tx =>
+        unit(tx, (list, decided, part) => {
+          if (part === undefined) decision = decided
+          return write(db, tx, part === undefined ? asked : { ...asked, key: digest(asked.key, part) }, list, decided)
+        })
+      )
+    )
+    if (decision && outcome.status === 'done') tell(asked.actorId, outcome as Made, decision)
+    return outcome
+  }
+
   return {
     earlier,
+    compose,
 
-    /**
-     * Changes one list, in one transaction which raised the list's version first: `unit` does it, and says what it came to.
-     * `unit` may throw CalledOff with an outcome of its own: then nothing was done, and the key stays unused.
-     */
+    /** The same for one list, whose version is raised first. `unit` returns what it came to. */
     decide: <Refusal extends { status: string } = never>(
       db: DbSession,
       asked: Asked,
       list: ListRef,
       unit: (tx: Db, list: OpenList) => Promise<Decision>
     ): Promise<Outcome<Refusal>> =>
-      once<Refusal>(db, asked, () =>
-        db.transaction(async tx => {
-          const [open] = (await listRows.open(tx, [list], asked.at)) as [OpenList]
-          return write(db, tx, asked, open, await unit(tx, open))
-        })
-      ),
+      compose<Refusal>(db, asked, async (tx, write) => {
+        const [open] = (await listRows.open(tx, [list], asked.at)) as [OpenList]
+        return write(open, await unit(tx, open))
+      }),
 
-    /** A change that `unit` writes down itself, with `write`: on several lists, or on a new one. */
-    compose: <Refusal extends { status: string } = never>(
-      db: DbSession,
-      asked: Asked,
-      unit: (tx: Db, write: (list: OpenList, decision: Decision, part?: string) => Promise<Made>) => Promise<Made>
-    ): Promise<Outcome<Refusal>> =>
-      once<Refusal>(db, asked, () =>
-        db.transaction(tx =>
-          unit(tx, (list, decision, part) =>
-            write(db, tx, part === undefined ? asked : { ...asked, key: digest(asked.key, part) }, list, decision)
-          )
-        )
-      )
+    /**
+     * Tells of each change, once, after it was made; a request that is repeated makes none. @param report gets what the listener
+     * throws, as the change is made all the same
+     */
+    listen(listener: ChangeListener, report: (error: unknown) => void = () => {}): void {
+      listeners.push({ listener, report })
+    }
   }
 }

@@ -1,8 +1,8 @@
-import { and, desc, eq, gt, isNull, lt } from 'drizzle-orm'
+import { and, desc, eq, exists, gt, isNull, lt, ne, or } from 'drizzle-orm'
 import type { Db } from '../store/db.ts'
 import { accounts, type ChangeKind, changes, lists } from '../store/tables.ts'
+import { isList, type ListRef } from './access.ts'
 import { type Detail, readDetail } from './change-detail.ts'
-import { isList, type ListRef } from './conditions.ts'
 import type { OpenList } from './rows.ts'
 
 /** Changes that are read at a time: a year's are read on the way to what a list was then. */
@@ -43,8 +43,6 @@ interface Range {
 const isBetween = (listId: number, { after, before }: Range) =>
   and(eq(changes.listId, listId), gt(changes.version, after), lt(changes.version, before))
 
-export type HistoryStore = typeof historyStore
-
 /** `changes`, read. */
 export const historyStore = {
   /** Changes between two numbers, the latest first. */
@@ -68,18 +66,41 @@ export const historyStore = {
     }
   },
 
-  /** A list's changes below a number, the latest first; none where there is no such list. */
-  async page(db: Db, where: ListRef, { before, limit }: { before: number; limit: number }): Promise<NamedChange[]> {
+  /**
+   * A list's changes below a number, the latest first; none where there is no such list. With `itemId` without those that are
+   * about another item alone.
+   */
+  async page(
+    db: Db,
+    list: ListRef,
+    { before, limit, itemId }: { before: number; limit: number; itemId?: number | undefined }
+  ): Promise<NamedChange[]> {
+    const isAbout = itemId === undefined ? undefined : or(eq(changes.itemId, itemId), isNull(changes.itemId))
     // The list's number as a value of its own, so that its changes are read by their key, the latest first, and no others.
-    const listId = db.select({ id: lists.id }).from(lists).where(isList(where))
+    const listId = db.select({ id: lists.id }).from(lists).where(isList(list))
     const rows = await db
       .select({ change: columns, who: accounts.name })
       .from(changes)
       .leftJoin(accounts, eq(accounts.id, changes.accountId))
-      .where(and(eq(changes.listId, listId), lt(changes.version, before)))
+      .where(and(eq(changes.listId, listId), lt(changes.version, before), isAbout))
       .orderBy(desc(changes.version))
       .limit(limit)
     return rows.map(({ change, who }) => ({ ...toChange(change), who }))
+  },
+
+  /**
+   * Leaves what an account did on lists of others where it is, and nobody's: there would be gaps in their history. No account has a
+   * number below 0, so that no new one is ever taken for who made it.
+   */
+  async disown(db: Db, accountId: number): Promise<void> {
+    const ofOthers = db
+      .select({ id: lists.id })
+      .from(lists)
+      .where(and(eq(lists.id, changes.listId), ne(lists.ownerId, accountId)))
+    await db
+      .update(changes)
+      .set({ accountId: -accountId })
+      .where(and(eq(changes.accountId, accountId), exists(ofOthers)))
   },
 
   /** Those between two numbers that were not taken back yet are, by this change. */

@@ -1,15 +1,15 @@
 import type { Store } from '../open-store.ts'
 import type { DbSession } from '../store/db-session.ts'
 import type { ListAccess } from './access.ts'
-import { isTouched } from './change-detail.ts'
+import { differenceOf, type ItemContent, isTouched } from './change-detail.ts'
 import type { Change, NamedChange } from './history-queries.ts'
-import { type ItemContent, wholeOf } from './item-content.ts'
+import { wholeOf } from './quantity.ts'
 import { contentOf, type Item } from './rows.ts'
-import { isUndoable, UNDO_MS, undoRules, wind } from './undoing.ts'
+import { isUndoable, otherThan, UNDO_MS, undoRules, wind } from './undoing.ts'
 
 export { UNDO_MS } from './undoing.ts'
 
-export const PAGE_SIZE = 50
+const PAGE_SIZE = 50
 /** How many changes are searched for the one that removed an item. */
 const MAX_SEARCHED = 1000
 /** For a program that missed more changes than these, the whole list is less to read. */
@@ -27,6 +27,18 @@ export interface Removal {
   type: string
   /** The items were moved to another list. */
   isMove: boolean
+  /** The name of who removed them, where it was not who asks. */
+  who: string | undefined
+}
+
+/** Who wrote what of an item, by name; undefined where nobody knows any more. */
+interface Writers {
+  /** Who put it on the list. */
+  added: string | undefined
+  /** Who changed it last, where that is another than who put it there. Ticks do not count. */
+  edited: string | undefined
+  /** Whose a field is, where another than who asks has changed it. */
+  others: Partial<Record<string, string>>
 }
 
 export type History = ReturnType<typeof historyRules>
@@ -40,10 +52,10 @@ export function historyRules(store: Store) {
     /** What happened to a list, the latest first, a page at a time. */
     async page(
       db: DbSession,
-      where: ListAccess,
+      list: ListAccess,
       { before = Number.MAX_SAFE_INTEGER, limit = PAGE_SIZE }: { before?: number; limit?: number } = {}
     ): Promise<{ entries: HistoryEntry[]; older: number | undefined }> {
-      const read = await history.page(db, where, { before, limit: limit + 1 })
+      const read = await history.page(db, list, { before, limit: limit + 1 })
       const shown = read.slice(0, limit)
       const oldest = Date.now() - UNDO_MS
       return {
@@ -56,9 +68,9 @@ export function historyRules(store: Store) {
     },
 
     /** Finds the change that removed all of these items, if it can be undone. */
-    async removalOf(db: DbSession, where: ListAccess, ids: readonly number[]): Promise<Removal | undefined> {
+    async removalOf(db: DbSession, list: ListAccess, ids: readonly number[]): Promise<Removal | undefined> {
       const wanted = new Set(ids)
-      const latest = await history.page(db, where, { before: Number.MAX_SAFE_INTEGER, limit: MAX_SEARCHED })
+      const latest = await history.page(db, list, { before: Number.MAX_SAFE_INTEGER, limit: MAX_SEARCHED })
       const touchedBy = (change: Change) => change.detail.items.filter(item => wanted.has(item.id) && isTouched(item))
       const change = latest.find(one => touchedBy(one).length > 0)
       if (!change) return undefined
@@ -66,7 +78,34 @@ export function historyRules(store: Store) {
       const canUndo = change.undoneBy === null && change.at >= Date.now() - UNDO_MS
       if (!canUndo || gone.length < wanted.size) return undefined
       const { version, detail } = change
-      return { version, type: gone[0]?.before?.type ?? '', isMove: detail.pair !== undefined }
+      const who = otherThan(list, change)
+      return { version, type: gone[0]?.before?.type ?? '', isMove: detail.pair !== undefined, who }
+    },
+
+    /** Finds who wrote an item, as far back as changes are searched. */
+    async writersOf(db: DbSession, list: ListAccess, { id, version }: Item): Promise<Writers> {
+      const latest = await history.page(db, list, { before: version + 1, limit: MAX_SEARCHED, itemId: id })
+      const others: Writers['others'] = {}
+      const known = new Set<string>()
+      let added: NamedChange | undefined
+      let edited: NamedChange | undefined
+      for (const change of latest) {
+        const item = change.detail.items.find(one => one.id === id)
+        if (!item || item.after === null) continue
+        // The earliest counts: who brought a deleted item back did not think of it.
+        if (item.before === null) added = change
+        else {
+          const fields = Object.keys(differenceOf(item.before, item.after)?.after ?? {})
+          for (const field of fields.filter(name => !known.has(name))) {
+            known.add(field)
+            const who = otherThan(list, change)
+            if (who !== undefined) others[field] = who
+          }
+          if (fields.some(name => name !== 'doneAt')) edited ??= change
+        }
+      }
+      const isOther = edited?.accountId !== added?.accountId
+      return { added: added?.who ?? undefined, edited: (isOther && edited?.who) || undefined, others }
     },
 
     /**
@@ -75,10 +114,10 @@ export function historyRules(store: Store) {
      */
     async asItWas(
       db: DbSession,
-      where: ListAccess,
+      list: ListAccess,
       version: number
     ): Promise<{ version: number; items: Item[] } | undefined> {
-      const now = await items.onList(db, where)
+      const now = await items.onList(db, list)
       if (!now || version > now.list.version || version < 0) return undefined
       const then = new Map<number, ItemContent>(now.items.map(item => [item.id, contentOf(item)]))
       let reached = now.list.version
@@ -135,12 +174,12 @@ export function historyRules(store: Store) {
      */
     async since(
       db: DbSession,
-      where: ListAccess,
+      list: ListAccess,
       since: number
     ): Promise<
       { version: number; full: boolean; items: Item[]; removed: { id: number; uid: string | null }[] } | undefined
     > {
-      const changed = await items.onList(db, where, since)
+      const changed = await items.onList(db, list, since)
       if (!changed) return undefined
       const { version, id } = changed.list
       const count = version - since
@@ -149,7 +188,7 @@ export function historyRules(store: Store) {
       const made = count > 0 && count <= MAX_SINCE ? await history.between(db, id, range) : []
       // Changes are numbered without gaps, so a missing one was deleted for its age.
       if (made.length < count || count < 0) {
-        const all = await items.onList(db, where)
+        const all = await items.onList(db, list)
         return all && { version: all.list.version, full: true, items: all.items, removed: [] }
       }
       const present = new Set(changed.items.map(item => item.id))

@@ -34,19 +34,14 @@ const entrySchema = Type.Object({
     wrong: 'field.amount'
   }),
   unit: optionalLine({ label: 'label.unit', maxLength: MAX_UNIT }),
-  shop: itemSchema.properties.shop,
+  /** What can be bought anywhere has none. */
+  shop: optionalLine({ field: 'local', label: 'label.shop' }),
   note: itemSchema.properties.note
 })
 const own = { thousandths: readQuantity, unit: readUnit }
 
-/** The form of one item in fields, with decimals and a unit. */
+/** The form of one item in fields, with decimals and a unit: to add it, and to change it. */
 export const entryForm = formOf(entrySchema, { hidden: ['operation'], own })
 
 /** Items as one writes them, a line each; quick-entry/ reads them, and has its limits for each line. */
 export const quickForm = formOf(Type.Object({ entry: ownText({ label: 'quick.label', multiline: true }) }))
-
-/** The form that changes an item; what can be bought anywhere has no shop. */
-export const editForm = formOf(
-  Type.Object({ ...entrySchema.properties, shop: optionalLine({ field: 'local', label: 'label.shop' }) }),
-  { hidden: ['operation'], own }
-)

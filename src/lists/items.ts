@@ -5,12 +5,13 @@ import { oneItemRules } from './one-item.ts'
 import { readingRules } from './reading.ts'
 import { transferRules } from './transfers.ts'
 
-export type { Added, Additions, NewItem } from './add-items.ts'
-export type { Item } from './item-queries.ts'
+export { type Added, type Additions, type Again, itemOf, type NewItem } from './add-items.ts'
+export type { Done, Refused } from './changes.ts'
+export type { FoundItem } from './item-queries.ts'
 export { MAX_ITEMS } from './item-schema.ts'
 export type { Edits, NotEdited } from './one-item.ts'
-export type { Done, Refused } from './outcomes.ts'
 export { type ListInfo, listInfo, type Part } from './reading.ts'
+export type { Item } from './rows.ts'
 
 export type Carts = ReturnType<typeof cartRules>
 

@@ -1,37 +1,64 @@
 import type { Store } from '../open-store.ts'
 import type { Db } from '../store/db-session.ts'
-import { fold } from '../text-fold.ts'
-import type { ItemContent } from './item-content.ts'
-import { readingsOf } from './quick-entry/amount.ts'
+import { fold } from '../text.ts'
+import type { ItemContent } from './change-detail.ts'
+import { nameOf } from './merging.ts'
+import { knownReading, readingsOf } from './quick-entry/amount.ts'
 
-/** Names that begin with a number and are remembered of one account; more are not looked at. */
-const MAX_NAMES = 500
+/** A folded name's column. */
+const MAX_FOLDED = 140
+
+/** The name that a spelling of it is remembered by; words are told apart by spaces alone. */
+export const foldName = (name: string): string =>
+  [
+    ...fold(name)
+      .replace(/[\p{Cc}\s\p{Pd}/()"'«»<>]+/gu, ' ')
+      .trim()
+  ]
+    .slice(0, MAX_FOLDED)
+    .join('')
+
+interface Written {
+  contents: readonly ItemContent[]
+  /** The text that each content was read from; empty where there was none. */
+  texts: readonly string[]
+  /** Whether what has no shop gets that in which the account bought it last. */
+  fillsShops: boolean
+}
 
 /**
- * Reads a number in front of a name as part of the name, if the account knows that name: `19 Crimes` is a wine, not 19 of
- * something. `written` has the text that each content was read from; empty where there was none.
+ * Completes what was written by what the account knows. A number in front of a name or behind it is part of a name that is
+ * known: `19 Crimes` is a wine, not 19 of something. What is on the list already keeps its own shop.
  */
 export const knownNames =
   ({ remembered }: Pick<Store, 'remembered'>) =>
   async (
     db: Db,
     accountId: number,
-    contents: readonly ItemContent[],
-    written: readonly string[],
-    there: readonly Pick<ItemContent, 'type'>[]
+    { contents, texts, fillsShops }: Written,
+    there: readonly Pick<ItemContent, 'type' | 'unit'>[]
   ): Promise<readonly ItemContent[]> => {
-    const readings = written.map(readingsOf)
-    if (readings.every(({ length }) => length === 0)) return contents
     const names = new Set(there.map(({ type }) => fold(type)))
-    const knownOf = (index: number) => readings[index]?.find(({ name }) => names.has(fold(name)))
-    // Most names are on the list already, which was read. Only for others the remembered names are read, too.
-    const isOpen = contents.some(
-      ({ type }, index) => readings[index]?.length && !knownOf(index) && !names.has(fold(type))
-    )
-    if (isOpen) for (const { name } of await remembered.withNumber(db, accountId, MAX_NAMES)) names.add(fold(name))
-    if (!contents.some((_, index) => knownOf(index))) return contents
-    return contents.map((content, index) => {
-      const known = knownOf(index)
-      return known ? { ...content, type: known.name, thousandths: known.thousandths, unit: known.unit } : content
+    const isOnList = (name: string) => names.has(fold(name))
+    const itemsThere = new Set(there.map(nameOf))
+    // What is on the list already was read. Only other names are looked up.
+    const asked = contents.flatMap((content, index) => {
+      const others = readingsOf(texts[index] ?? '').map(({ name }) => name)
+      const isKnown = isOnList(content.type) || others.some(isOnList)
+      const needsShop = fillsShops && content.shop === '' && !itemsThere.has(nameOf(content))
+      return [...(isKnown ? [] : others), ...(needsShop || (others.length > 0 && !isKnown) ? [content.type] : [])]
     })
+    const shops = new Map<string, string>()
+    for (const { name, shop } of await remembered.named(db, accountId, [...new Set(asked.map(foldName))])) {
+      names.add(fold(name))
+      shops.set(fold(name), shop)
+    }
+    const completed = contents.map((content, index) => {
+      const known = knownReading(texts[index] ?? '', content.type, names)
+      const { type, thousandths, unit } = known ? { ...known, type: known.name } : content
+      const shop = content.shop || (fillsShops ? (shops.get(fold(type)) ?? '') : '')
+      const isAsWritten = known === undefined && shop === content.shop
+      return isAsWritten ? content : { ...content, type, thousandths, unit, shop }
+    })
+    return completed.every((content, index) => content === contents[index]) ? contents : completed
   }

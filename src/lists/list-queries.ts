@@ -1,8 +1,8 @@
-import { and, asc, count, desc, eq, getTableColumns, gte, isNotNull, isNull, type SQL, sql } from 'drizzle-orm'
-import type { Db } from '../store/db.ts'
-import { accounts, items, lists } from '../store/tables.ts'
-import { isList, type ListRef, placeOfItems } from './conditions.ts'
-import type { ListRow, OpenList } from './rows.ts'
+import { and, asc, count, desc, eq, getTableColumns, gte, inArray, isNotNull, isNull, type SQL, sql } from 'drizzle-orm'
+import { type Db, padded } from '../store/db.ts'
+import { accounts, items, lists, type MemberRole, members } from '../store/tables.ts'
+import { isList, type ListRef, placeOfItems } from './access.ts'
+import { type ListRow, type OpenList, withPlace } from './rows.ts'
 
 /** A list, and how much is on it. */
 export interface CountedList extends ListRow {
@@ -10,10 +10,8 @@ export interface CountedList extends ListRow {
   done: number
 }
 
-const isGone = (accountId: number, id: number) =>
+const isRemoved = (accountId: number, id: number) =>
   and(eq(lists.id, id), eq(lists.ownerId, accountId), isNotNull(lists.removedAt))
-
-export type ListStore = typeof listStore
 
 /** `lists`, as far as it is not written by changes. */
 export const listStore = {
@@ -34,12 +32,41 @@ export const listStore = {
     return rows.map(({ list, n, done }) => ({ ...list, open: (n ?? 0) - (done ?? 0), done: done ?? 0 }))
   },
 
+  /** Those of others that an account may use. */
+  shared: async (db: Db, accountId: number): Promise<(CountedList & { role: MemberRole; owner: string })[]> =>
+    db
+      .select({ ...countedColumns(db), role: members.role, owner: accounts.name })
+      .from(lists)
+      .innerJoin(members, and(eq(members.listId, lists.id), eq(members.accountId, accountId)))
+      .innerJoin(accounts, eq(accounts.id, lists.ownerId))
+      .where(isNull(lists.removedAt))
+      .orderBy(asc(members.joinedAt), asc(lists.id)),
+
+  /** The version of each list that one of these accounts may use. */
+  versions: async (
+    db: Db,
+    accountIds: readonly number[]
+  ): Promise<{ accountId: number; list: number; version: number }[]> => {
+    const asked = padded(accountIds)
+    return db
+      .select({ accountId: lists.ownerId, list: lists.id, version: lists.version })
+      .from(lists)
+      .where(and(inArray(lists.ownerId, asked), isNull(lists.removedAt)))
+      .unionAll(
+        db
+          .select({ accountId: members.accountId, list: lists.id, version: lists.version })
+          .from(members)
+          .innerJoin(lists, and(eq(lists.id, members.listId), isNull(lists.removedAt)))
+          .where(inArray(members.accountId, asked))
+      )
+  },
+
   /** One that was not removed; undefined for the first list, too, until it was written to. */
-  find: (db: Db, where: ListRef): Promise<CountedList | undefined> => findCounted(db, where.ownerId, isList(where)),
+  find: (db: Db, list: ListRef): Promise<CountedList | undefined> => findCounted(db, isList(list)),
 
   /** One by its number, removed or not. */
   findAny: (db: Db, accountId: number, listId: number): Promise<CountedList | undefined> =>
-    findCounted(db, accountId, and(eq(lists.id, listId), eq(lists.ownerId, accountId))),
+    findCounted(db, and(eq(lists.id, listId), eq(lists.ownerId, accountId))),
 
   /** Items of the first list while it has no row. */
   async countOfFirst(db: Db, accountId: number): Promise<number> {
@@ -67,31 +94,35 @@ export const listStore = {
   },
 
   /** A new list, which begins with its first change. */
-  async add(tx: Db, list: Omit<ListRow, 'id'>): Promise<OpenList> {
-    const id = await tx.insertReturningId(lists, list)
-    return { ...list, id, place: id }
+  async add(
+    tx: Db,
+    { isTemplate, ...list }: Pick<ListRow, 'ownerId' | 'name' | 'version' | 'createdAt'> & { isTemplate: boolean }
+  ): Promise<OpenList> {
+    const row = { ...list, isTemplate: Number(isTemplate), firstOf: null, putAwayAt: null, removedAt: null }
+    return withPlace({ ...row, id: await tx.insertReturningId(lists, row) })
   },
 
   /** A removed list, its version raised; undefined where there is none. */
   async openRemoved(tx: Db, accountId: number, id: number): Promise<OpenList | undefined> {
     const raised = { version: sql`${lists.version} + 1` }
-    if ((await tx.update(lists).set(raised).where(isGone(accountId, id))).affectedRows === 0) return undefined
-    const [list] = await tx.select().from(lists).where(isGone(accountId, id))
-    return list && { ...list, place: list.id }
+    if ((await tx.update(lists).set(raised).where(isRemoved(accountId, id))).affectedRows === 0) return undefined
+    const [list] = await tx.select().from(lists).where(isRemoved(accountId, id))
+    return list && withPlace(list)
   }
 }
 
-async function findCounted(db: Db, accountId: number, condition: SQL | undefined): Promise<CountedList | undefined> {
-  const isHere = and(eq(items.accountId, accountId), eq(items.listId, placeOfItems))
+async function findCounted(db: Db, condition: SQL | undefined): Promise<CountedList | undefined> {
+  const [found] = await db.select(countedColumns(db)).from(lists).where(condition)
+  return found
+}
+
+function countedColumns(db: Db) {
+  const isHere = and(eq(items.accountId, lists.ownerId), eq(items.listId, placeOfItems))
   const countHere = (isWanted: SQL) =>
     sql`${db.select({ n: count() }).from(items).where(and(isHere, isWanted))}`.mapWith(Number)
-  const [found] = await db
-    .select({
-      ...getTableColumns(lists),
-      open: countHere(isNull(items.doneAt)),
-      done: countHere(isNotNull(items.doneAt))
-    })
-    .from(lists)
-    .where(condition)
-  return found
+  return {
+    ...getTableColumns(lists),
+    open: countHere(isNull(items.doneAt)),
+    done: countHere(isNotNull(items.doneAt))
+  }
 }

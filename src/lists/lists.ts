@@ -2,16 +2,13 @@ import type { Store } from '../open-store.ts'
 import type { DbSession } from '../store/db-session.ts'
 import { CalledOff } from '../store/failures.ts'
 import type { ChangeKind } from '../store/tables.ts'
-import type { ListAccess } from './access.ts'
-import type { ListContent } from './change-detail.ts'
-import type { Outcome } from './changes.ts'
-import { isFirst } from './conditions.ts'
+import { isFirst, type ListAccess, type Role } from './access.ts'
+import { type ItemContent, type ListContent, reversed } from './change-detail.ts'
+import { askedBy, type Done, isStale, type Outcome, type Refused, resultOf, type Seen, versionsOf } from './changes.ts'
 import { UNDO_MS } from './history.ts'
-import type { ItemContent } from './item-content.ts'
 import { type ListInfo, listInfo } from './items.ts'
 import type { CountedList } from './list-queries.ts'
-import { askedBy, type Done, isStale, type Refused, resultOf, type Seen, versionsOf } from './outcomes.ts'
-import { firstBefore, listRows, type OpenList } from './rows.ts'
+import { firstBefore, listContentOf, listRows, type OpenList } from './rows.ts'
 
 /** Lists an account may have, those that were put away included. */
 export const MAX_LISTS = 200
@@ -23,6 +20,14 @@ export interface CountedListInfo extends ListInfo {
   open: number
   /** Items that were ticked off. */
   done: number
+  /** What whoever asks may do with it. */
+  role: Role
+}
+
+/** One of all that somebody may use. */
+interface ListWithPeople extends CountedListInfo {
+  /** The names of the others who use it, its owner first. */
+  people: string[]
 }
 
 type Change = Done | Refused
@@ -31,9 +36,6 @@ type NotFirst = { status: 'firstList' }
 /** It is not at the version asked for. */
 type Stale = { status: 'stale' }
 
-/** The result can be `stale` only where the caller asks for a version. */
-type StaleWith<S> = S extends Seen ? Stale : never
-
 /** An open list has the version of the change that is being made, one more than was seen. */
 function refuseStale({ version }: OpenList, seen: Seen): void {
   if (isStale(seen, version - 1)) throw new CalledOff({ status: 'stale' } satisfies Stale)
@@ -41,58 +43,59 @@ function refuseStale({ version }: OpenList, seen: Seen): void {
 
 const plain = <R extends { status: string }>(outcome: Outcome<R>) => resultOf(outcome, () => ({}))
 
-export function listRules({ lists, changes, history }: Store) {
+export function listRules({ lists, changes, history, members }: Store) {
   /** Changes the list itself, not its items. */
-  const set = (
+  const set = async (
     db: DbSession,
-    where: ListAccess,
+    list: ListAccess,
     kind: ChangeKind,
     wanted: (at: number) => Partial<ListContent>,
     key?: string,
     seen: Seen = {}
-  ) => {
+  ): Promise<Change | NotFirst | Stale> => {
     const at = Date.now()
     // The digest must not depend on the moment, or a repeated request would be another one.
-    const asked = askedBy(where.actorId, key, kind, where.id, JSON.stringify(wanted(0)), ...versionsOf(seen))
-    return changes.decide<NotFirst | Stale>(db, asked, where, async (tx, list) => {
+    const asked = askedBy(list.actorId, key, kind, list.id, JSON.stringify(wanted(0)), ...versionsOf(seen))
+    const outcome = await changes.decide<NotFirst | Stale>(db, asked, list, async (tx, list) => {
       refuseStale(list, seen)
       const isFirst = list.firstOf !== null
       if (isFirst && (kind === 'away' || kind === 'back')) throw new CalledOff({ status: 'firstList' })
-      const { name, putAwayAt, removedAt } = list
-      const before: ListContent = { name, isTemplate: list.isTemplate === 1, putAwayAt, removedAt }
+      const was = listContentOf(list)
       const after = wanted(at)
-      await listRows.setList(tx, list, { ...before, ...after })
-      const was = Object.fromEntries(Object.keys(after).map(field => [field, before[field as keyof ListContent]]))
-      return { kind, detail: { items: [], list: { before: was, after } } }
+      await listRows.setList(tx, list, after)
+      const before = Object.fromEntries(Object.keys(after).map(field => [field, was[field as keyof ListContent]]))
+      return { kind, detail: { items: [], list: { before, after } } }
     })
+    return plain(outcome)
   }
 
-  const countedInfo = ({ open, done, ...list }: CountedList): CountedListInfo => ({ ...listInfo(list), open, done })
+  const countedInfo = (
+    { open, done, ...list }: CountedList,
+    as: Pick<ListAccess, 'actorId' | 'role' | 'owner'>
+  ): CountedListInfo => ({ ...listInfo(list, as), open, done, role: as.role })
   /** The first list, before it was ever written to. */
   const firstOf = async (db: DbSession, accountId: number): Promise<CountedListInfo> => ({
-    ...listInfo(firstBefore(accountId)),
-    open: await lists.countOfFirst(db, accountId),
-    done: 0
+    ...listInfo(firstBefore(accountId), { actorId: accountId }),
+    ...{ open: await lists.countOfFirst(db, accountId), done: 0, role: 'owner' }
   })
 
   return {
-    /** One of an account's lists, put away or not, without what is on it. */
-    async find(db: DbSession, where: ListAccess): Promise<CountedListInfo | undefined> {
-      const found = await lists.find(db, where)
-      if (found) return countedInfo(found)
-      return isFirst(where.id) ? firstOf(db, where.ownerId) : undefined
+    /** A list, put away or not, without what is on it. */
+    async find(db: DbSession, list: ListAccess): Promise<CountedListInfo | undefined> {
+      const found = await lists.find(db, list)
+      if (found) return countedInfo(found, list)
+      return isFirst(list.id) ? firstOf(db, list.ownerId) : undefined
     },
 
     /** A list as a change left it, whatever happened to it since; undefined where it is gone for good. */
     async after(
       db: DbSession,
-      accountId: number,
-      listId: number,
-      version: number
+      where: ListAccess,
+      { listId, version }: { listId: number; version: number }
     ): Promise<CountedListInfo | undefined> {
-      const found = await lists.findAny(db, accountId, listId)
+      const found = await lists.findAny(db, where.ownerId, listId)
       if (!found) return undefined
-      const then = { ...countedInfo(found), version }
+      const then = { ...countedInfo(found, where), version }
       for await (const { detail } of history.back(db, listId, { after: version, before: found.version + 1 })) {
         Object.assign(then, detail.list?.before)
         for (const { before, after } of detail.items) {
@@ -106,10 +109,25 @@ export function listRules({ lists, changes, history }: Store) {
       return then
     },
 
-    /** An account's lists, the first one first, those that were put away too. */
-    async all(db: DbSession, accountId: number): Promise<CountedListInfo[]> {
-      const shown = (await lists.all(db, accountId)).map(countedInfo)
-      return shown.some(({ isFirst }) => isFirst) ? shown : [await firstOf(db, accountId), ...shown]
+    /** All lists that an account may use: its own, the first one first, also those that were put away, then those of others. */
+    async all(db: DbSession, accountId: number): Promise<ListWithPeople[]> {
+      const isOwner = { actorId: accountId, role: 'owner' } as const
+      const own = (await lists.all(db, accountId)).map(list => countedInfo(list, isOwner))
+      if (!own.some(({ isFirst }) => isFirst)) own.unshift(await firstOf(db, accountId))
+      const others = await lists.shared(db, accountId)
+      const names = await members.names(
+        db,
+        [...own, ...others].map(({ id }) => id)
+      )
+      const namesOn = (listId: number) =>
+        names.filter(one => one.listId === listId && one.id !== accountId).map(({ name }) => name)
+      return [
+        ...own.map(list => ({ ...list, people: namesOn(list.id) })),
+        ...others.map(({ owner, role, ...list }) => ({
+          ...countedInfo(list, { actorId: accountId, role, owner }),
+          people: [owner, ...namesOn(list.id)]
+        }))
+      ]
     },
 
     /** A new list, at the end. */
@@ -124,75 +142,43 @@ export function listRules({ lists, changes, history }: Store) {
         if ((await lists.count(tx, accountId)) >= MAX_LISTS) throw new CalledOff({ status: 'tooManyLists' })
         const list = await lists.add(tx, {
           ownerId: accountId,
-          firstOf: null,
           name,
+          isTemplate,
           version: 1,
-          createdAt: asked.at,
-          putAwayAt: null,
-          removedAt: null,
-          isTemplate: isTemplate ? 1 : 0
+          createdAt: asked.at
         })
         return write(list, { kind: 'make', detail: { items: [], list: { before: {}, after: { name, isTemplate } } } })
       })
       return plain(outcome)
     },
 
-    rename: async <S extends Seen | undefined = undefined>(
-      db: DbSession,
-      where: ListAccess,
-      name: string,
-      key?: string,
-      seen?: S
-    ): Promise<Change | StaleWith<S>> =>
-      plain(await set(db, where, 'rename', () => ({ name }), key, seen)) as Change | StaleWith<S>,
+    rename: (db: DbSession, list: ListAccess, name: string, key?: string, seen?: Seen) =>
+      set(db, list, 'rename', () => ({ name }), key, seen),
 
-    setTemplate: async <S extends Seen | undefined = undefined>(
-      db: DbSession,
-      where: ListAccess,
-      isTemplate: boolean,
-      key?: string,
-      seen?: S
-    ): Promise<Change | StaleWith<S>> =>
-      plain(await set(db, where, 'template', () => ({ isTemplate }), key, seen)) as Change | StaleWith<S>,
+    setTemplate: (db: DbSession, list: ListAccess, isTemplate: boolean, key?: string, seen?: Seen) =>
+      set(db, list, 'template', () => ({ isTemplate }), key, seen),
 
     /** Out of sight, with all that is on it. */
-    putAway: async <S extends Seen | undefined = undefined>(
-      db: DbSession,
-      where: ListAccess,
-      key?: string,
-      seen?: S
-    ): Promise<Change | NotFirst | StaleWith<S>> =>
-      plain(await set(db, where, 'away', at => ({ putAwayAt: at }), key, seen)) as Change | NotFirst | StaleWith<S>,
+    putAway: (db: DbSession, list: ListAccess, key?: string, seen?: Seen) =>
+      set(db, list, 'away', at => ({ putAwayAt: at }), key, seen),
 
-    takeBack: async <S extends Seen | undefined = undefined>(
-      db: DbSession,
-      where: ListAccess,
-      key?: string,
-      seen?: S
-    ): Promise<Change | NotFirst | StaleWith<S>> =>
-      plain(await set(db, where, 'back', () => ({ putAwayAt: null }), key, seen)) as Change | NotFirst | StaleWith<S>,
+    takeBack: (db: DbSession, list: ListAccess, key?: string, seen?: Seen) =>
+      set(db, list, 'back', () => ({ putAwayAt: null }), key, seen),
 
     /** Removes a list and all that is on it; for 30 days it can be restored. */
-    async remove<S extends Seen | undefined = undefined>(
-      db: DbSession,
-      where: ListAccess,
-      key?: string,
-      given?: S
-    ): Promise<Change | NotFirst | StaleWith<S>> {
-      const seen: Seen = given ?? {}
-      const asked = askedBy(where.actorId, key, 'drop', where.id, ...versionsOf(seen))
-      const outcome = await changes.decide<NotFirst | Stale>(db, asked, where, async (tx, list) => {
+    async remove(db: DbSession, list: ListAccess, key?: string, seen: Seen = {}): Promise<Change | NotFirst | Stale> {
+      const asked = askedBy(list.actorId, key, 'drop', list.id, ...versionsOf(seen))
+      const outcome = await changes.decide<NotFirst | Stale>(db, asked, list, async (tx, list) => {
         refuseStale(list, seen)
         if (list.firstOf !== null) throw new CalledOff({ status: 'firstList' })
         const removed = await listRows.removeAll(tx, list, await listRows.all(tx, list))
-        const { name, putAwayAt } = list
-        await listRows.setList(tx, list, { name, isTemplate: list.isTemplate === 1, putAwayAt, removedAt: asked.at })
+        await listRows.setList(tx, list, { removedAt: asked.at })
         return {
           kind: 'drop',
           detail: { items: removed, list: { before: { removedAt: null }, after: { removedAt: asked.at } } }
         }
       })
-      return plain(outcome) as Change | NotFirst | StaleWith<S>
+      return plain(outcome)
     },
 
     /** Brings a removed list back, with all that was on it. */
@@ -209,18 +195,14 @@ export function listRules({ lists, changes, history }: Store) {
           const count = await lists.count(tx, accountId)
           const list = id === 'first' ? undefined : await lists.openRemoved(tx, accountId, id)
           if (!list?.removedAt) throw new CalledOff({ status: 'noList' })
-          const { name, putAwayAt, removedAt, version } = list
+          const { removedAt, version } = list
           if (removedAt < asked.at - UNDO_MS) throw new CalledOff({ status: 'tooOld' })
           if (count >= MAX_LISTS) throw new CalledOff({ status: 'tooManyLists' })
           // A removed list cannot be changed, so its latest change is its removal.
           const [drop] = await history.between(tx, list.id, { after: 0, before: version, limit: 1 })
-          const back = (drop?.detail.items ?? []).map(({ id: item, before, after }) => ({
-            id: item,
-            before: after,
-            after: before
-          }))
+          const back = reversed(drop?.detail.items ?? [])
           for (const item of back) await listRows.putBack(tx, list, item.id, item.after as ItemContent)
-          await listRows.setList(tx, list, { name, isTemplate: list.isTemplate === 1, putAwayAt, removedAt: null })
+          await listRows.setList(tx, list, { removedAt: null })
           return write(list, {
             kind: 'restore',
             detail: { items: back, list: { before: { removedAt }, after: { removedAt: null } } }
@@ -232,6 +214,8 @@ export function listRules({ lists, changes, history }: Store) {
 
     /** Lists that can be restored, the latest first. */
     recentlyRemoved: async (db: DbSession, accountId: number): Promise<ListInfo[]> =>
-      (await lists.removedSince(db, accountId, Date.now() - UNDO_MS)).map(listInfo)
+      (await lists.removedSince(db, accountId, Date.now() - UNDO_MS)).map(list =>
+        listInfo(list, { actorId: accountId })
+      )
   }
 }

@@ -2,22 +2,11 @@ import type { Store } from '../open-store.ts'
 import type { DbSession } from '../store/db-session.ts'
 import { CalledOff } from '../store/failures.ts'
 import type { ListAccess } from './access.ts'
-import type { Detail, ItemChange } from './change-detail.ts'
-import type { Item } from './item-queries.ts'
+import { type Detail, foundOf, type ItemChange, missingOf } from './change-detail.ts'
+import { askedBy, type Done, isStale, type Refused, resultOf, type Seen, type Verb, versionsOf } from './changes.ts'
+import type { ItemRef } from './ids.ts'
 import type { Stale } from './one-item.ts'
-import {
-  askedBy,
-  type Done,
-  foundOf,
-  isStale,
-  missingOf,
-  type Refused,
-  resultOf,
-  type Seen,
-  type Verb,
-  versionsOf
-} from './outcomes.ts'
-import { type ItemRef, listRows } from './rows.ts'
+import { type Item, listRows } from './rows.ts'
 
 /** Nothing was done, as these of the items asked for are not on the list. */
 export interface NoneThere {
@@ -38,13 +27,13 @@ export function manyItemsRules({ changes }: Store) {
     /** Ticks off `done`, and unticks `open`. An item that is so already stays so: two people may tick the same. */
     async tick(
       db: DbSession,
-      where: ListAccess,
+      list: ListAccess,
       { done = [], open = [] }: { done?: readonly number[]; open?: readonly number[] },
       key?: string
     ): Promise<Done<{ missing: number[] }> | Refused> {
-      const asked = askedBy(where.actorId, key, 'tick', where.id, done.join(), open.join())
+      const asked = askedBy(list.actorId, key, 'tick', list.id, done.join(), open.join())
       const all = [...new Set([...done, ...open])]
-      const outcome = await changes.decide(db, asked, where, async (tx, list) => ({
+      const outcome = await changes.decide(db, asked, list, async (tx, list) => ({
         kind: 'tick',
         detail: { items: await listRows.tickAll(tx, list, { done, open, at: asked.at }) }
       }))
@@ -54,13 +43,13 @@ export function manyItemsRules({ changes }: Store) {
     /** Takes items off a list. The change keeps their content, so that undoing it can put them back. */
     async removeItems<R extends ItemRef>(
       db: DbSession,
-      where: ListAccess,
+      list: ListAccess,
       refs: readonly R[],
       key?: string,
       { verb = 'remove', ...seen }: Seen & Verb = {}
     ): Promise<Done<{ missing: R[] }> | Refused | NoneThere | Stale> {
-      const asked = askedBy(where.actorId, key, verb, where.id, refs.join(), versionsOf(seen).join())
-      const outcome = await changes.decide<NoneThere | Stale>(db, asked, where, async (tx, list) => {
+      const asked = askedBy(list.actorId, key, verb, list.id, refs.join(), versionsOf(seen).join())
+      const outcome = await changes.decide<NoneThere | Stale>(db, asked, list, async (tx, list) => {
         const found = onceEach((await listRows.find(tx, list, refs)).values())
         if (found.length === 0) throw new CalledOff<NoneThere>({ status: 'notThere', missing: refs })
         const other = found.find(({ version }) => isStale(seen, version))
@@ -77,19 +66,19 @@ export function manyItemsRules({ changes }: Store) {
      */
     async clear<R extends ItemRef>(
       db: DbSession,
-      where: ListAccess,
+      list: ListAccess,
       seen: readonly { id: R; version: number }[],
       key?: string,
       { strict = false }: Strict = {}
     ): Promise<
       Done<{ removed: R[]; kept: R[]; missing: R[] }> | Refused | NoneThere | (Nothing & { kept: R[]; missing: R[] })
     > {
-      const asked = askedBy(where.actorId, key, 'clear', where.id, ...seen.flatMap(({ id, version }) => [id, version]))
+      const asked = askedBy(list.actorId, key, 'clear', list.id, ...seen.flatMap(({ id, version }) => [id, version]))
       const refs = seen.map(({ id }) => id)
       const outcome = await changes.decide<NoneThere | (Nothing & { kept: R[]; missing: R[] })>(
         db,
         asked,
-        where,
+        list,
         async (tx, list) => {
           const found = await listRows.find(tx, list, refs)
           if (strict && found.size === 0) throw new CalledOff<NoneThere>({ status: 'notThere', missing: refs })
@@ -103,17 +92,17 @@ export function manyItemsRules({ changes }: Store) {
             throw new CalledOff({ status: 'nothing', kept, missing })
           }
           const there = onceEach(found.values())
-          const gone = there.filter(({ id }) => asSeen.has(id))
-          const removed = await listRows.removeAll(tx, list, gone)
+          const cleared = there.filter(({ id }) => asSeen.has(id))
+          const removed = await listRows.removeAll(tx, list, cleared)
           const kept = there.filter(({ id }) => !asSeen.has(id))
           return { kind: 'clear', detail: { items: [...removed, ...kept.map(untouched)] } }
         }
       )
       return resultOf(outcome, ({ detail }) => {
-        const [gone, left] = [true, false].map(wasRemoved => ({
+        const [cleared, left] = [true, false].map(wasRemoved => ({
           items: detail.items.filter(({ after }) => (after === null) === wasRemoved)
         })) as [Detail, Detail]
-        return { removed: foundOf(refs, gone), kept: foundOf(refs, left), missing: missingOf(refs, detail) }
+        return { removed: foundOf(refs, cleared), kept: foundOf(refs, left), missing: missingOf(refs, detail) }
       })
     }
   }

@@ -1,24 +1,25 @@
-import { isLonger } from '../text.ts'
-import { fold } from '../text-fold.ts'
-import { type ItemContent, isQuantity } from './item-content.ts'
+import { fold, isLonger } from '../text.ts'
+import type { ItemContent } from './change-detail.ts'
 import { hashesIn, joined, MAX_OF_ITEM } from './pictures/hashes.ts'
+import { isQuantity, unitFor, unitKey } from './quantity.ts'
 import { MAX_NOTE } from './quick-entry/entries.ts'
-import { splitShops } from './quick-entry/shops.ts'
-import { unitFor, unitKey } from './unit-forms.ts'
+import { shopsKey } from './shop-field.ts'
 
 /** What an item on the list was, and what it becomes. */
-export interface Merged<I> {
+interface Merged<I> {
   item: I
   now: ItemContent
 }
 
 /** Undefined where a sum is more than the largest quantity. */
-export type Merging<I> =
+type Merging<I> =
   | {
       changed: Merged<I>[]
       news: ItemContent[]
       /** For each addition its place in `changed` or, counted on from there, in `news`. */
       each: number[]
+      /** The additions that were not counted, as they are to buy already. */
+      again: number[]
     }
   | undefined
 
@@ -26,10 +27,13 @@ interface Row {
   now: ItemContent
   /** A line of this addition was ticked. */
   wasTicked: boolean
+  /** It was to buy before this addition. */
+  wasOpen: boolean
 }
 
-const nameOf = ({ type, unit }: ItemContent): string => `${fold(type)}\n${unitKey(unit)}`
-const shopsOf = ({ shop }: ItemContent): string => splitShops(shop).map(fold).sort().join()
+/** The same for items that may become one, as far as their shops allow it. */
+export const nameOf = ({ type, unit }: Pick<ItemContent, 'type' | 'unit'>): string => `${fold(type)}\n${unitKey(unit)}`
+const shopsOf = ({ shop }: ItemContent): string => shopsKey(shop)
 
 /** Joins two notes; undefined where the result is too long for a note. */
 function bothNotes(there: string, added: string): string | undefined {
@@ -69,14 +73,22 @@ function sum(there: ItemContent, added: ItemContent): ItemContent {
   }
 }
 
-/** Adds items to those that are there. An item goes to the one that fits best; of equals to the first. */
+/**
+ * Adds items to those that are there. An item goes to the one that fits best; of equals to the first.
+ * @param countsAgain whether what is to buy already becomes more; otherwise it gets the shop and the note of the addition alone
+ */
 export function merge<I extends ItemContent>(
   there: readonly I[],
   added: readonly ItemContent[],
-  contentOf: (item: I) => ItemContent
+  contentOf: (item: I) => ItemContent,
+  countsAgain = true
 ): Merging<I> {
-  const known = there.map(item => ({ item, now: contentOf(item), wasTicked: false }))
+  const known = there.map(item => ({
+    ...{ item, now: contentOf(item), wasTicked: false },
+    wasOpen: item.doneAt === null
+  }))
   const news: Row[] = []
+  const again: number[] = []
   const became: Row[] = []
   const byName = new Map<string, Row[]>()
   const rowsOf = (content: ItemContent): Row[] => {
@@ -86,19 +98,22 @@ export function merge<I extends ItemContent>(
     return rows
   }
   for (const row of known) rowsOf(row.now).push(row)
-  for (const content of added) {
+  for (const [index, content] of added.entries()) {
     const isTicked = content.doneAt !== null
     const rows = rowsOf(content)
     // A pasted text may have a thing twice, ticked and not ticked. The second line must not untick the first.
     const fitting = rows.filter(row => isMoreOf(row.now, content) && (isTicked || !row.wasTicked))
     const [best] = fitting.sort((a, b) => fits(b.now, content) - fits(a.now, content))
     if (best) {
-      best.now = sum(best.now, content)
+      const { thousandths, unit } = best.now
+      const isAgain = !countsAgain && best.wasOpen && !isTicked
+      if (isAgain) again.push(index)
+      best.now = { ...sum(best.now, content), ...(isAgain && { thousandths, unit }) }
       best.wasTicked ||= isTicked
       if (!isQuantity(best.now.thousandths)) return undefined
       became.push(best)
     } else {
-      const row = { now: content, wasTicked: isTicked }
+      const row = { now: content, wasTicked: isTicked, wasOpen: false }
       news.push(row)
       became.push(row)
       rows.unshift(row)
@@ -108,6 +123,7 @@ export function merge<I extends ItemContent>(
   return {
     changed: known.map(({ item, now }) => ({ item, now })),
     news: news.map(({ now }) => now),
-    each: became.map(row => places.get(row) as number)
+    each: became.map(row => places.get(row) as number),
+    again
   }
 }

@@ -2,22 +2,24 @@ import type { Store } from '../open-store.ts'
 import type { Db, DbSession } from '../store/db-session.ts'
 import { CalledOff } from '../store/failures.ts'
 import type { ListAccess } from './access.ts'
-import { type Conflict, differenceOf } from './change-detail.ts'
-import type { Asked, Decision, Outcome } from './changes.ts'
-import { type ItemContent, isQuantity } from './item-content.ts'
-import type { Item } from './item-queries.ts'
+import { type Conflict, differenceOf, type ItemContent, idIn } from './change-detail.ts'
 import {
+  type Asked,
   askedBy,
+  type Decision,
   type Done,
-  idIn,
   isStale,
+  type Outcome,
   type Refused,
   resultOf,
   type Seen,
   type Verb,
   versionsOf
-} from './outcomes.ts'
-import { contentOf, type ItemRef, listRows, type OpenList } from './rows.ts'
+} from './changes.ts'
+import type { ItemRef } from './ids.ts'
+import type { FoundItem } from './item-queries.ts'
+import { isQuantity } from './quantity.ts'
+import { contentOf, type Item, listRows, type OpenList } from './rows.ts'
 
 /** What a field shall be, and what it was when somebody decided so. */
 interface Edit<V> {
@@ -36,42 +38,46 @@ export interface Edits {
 export type NotThere = { status: 'notThere' }
 /** It is not at the version asked for. */
 export type Stale = { status: 'stale'; item: Item }
-export type OutOfBounds = { status: 'outOfBounds' }
+type OutOfBounds = { status: 'outOfBounds' }
 type Conflicting = { status: 'conflict'; conflicts: Conflict[] }
 
-/** What is done to one item. It is named by its number, or by the name that a program gave it. */
-export function oneItemRules({ items, changes }: Store) {
-  /**
-   * Changes one item, which is looked for inside the transaction. A repeated request is then found by its key, although its
-   * item may no longer exist.
-   */
-  const toOne = <R extends { status: string }>(
+/**
+ * Returns what changes one item, which is looked for inside the transaction. A repeated request is then found by its key, although
+ * its item may no longer exist.
+ */
+export const itemChanger =
+  ({ changes }: Pick<Store, 'changes'>) =>
+  <R extends { status: string }>(
     db: DbSession,
     asked: Asked,
-    where: ListAccess,
+    list: ListAccess,
     ref: ItemRef,
     seen: Seen,
     act: (tx: Db, list: OpenList, item: Item) => Promise<Decision>
   ) =>
-    changes.decide<R | NotThere | Stale>(db, asked, where, async (tx, open) => {
+    changes.decide<R | NotThere | Stale>(db, asked, list, async (tx, open) => {
       const item = (await listRows.find(tx, open, [ref])).get(ref)
       if (!item) throw new CalledOff<NotThere>({ status: 'notThere' })
       if (isStale(seen, item.version)) throw new CalledOff<Stale>({ status: 'stale', item })
       return act(tx, open, item)
     })
 
+/** What is done to one item. It is named by its number, or by the name that a program gave it. */
+export function oneItemRules({ items, changes }: Store) {
+  const toOne = itemChanger({ changes })
+
   return {
     /** Adds `delta` thousandths to a quantity, or takes them away. */
     async adjust(
       db: DbSession,
-      where: ListAccess,
+      list: ListAccess,
       ref: ItemRef,
       delta: number,
       key?: string,
       { verb = 'adjust' }: Verb = {}
     ): Promise<Done<{ id: number; thousandths: number }> | Refused | NotThere | OutOfBounds> {
-      const asked = askedBy(where.actorId, key, verb, where.id, ref, delta)
-      const outcome = await toOne<OutOfBounds>(db, asked, where, ref, {}, async (tx, list, item) => {
+      const asked = askedBy(list.actorId, key, verb, list.id, ref, delta)
+      const outcome = await toOne<OutOfBounds>(db, asked, list, ref, {}, async (tx, list, item) => {
         const thousandths = item.thousandths + delta
         if (!isQuantity(thousandths)) throw new CalledOff<OutOfBounds>({ status: 'outOfBounds' })
         await listRows.set(tx, list, item.id, { ...contentOf(item), thousandths })
@@ -90,19 +96,19 @@ export function oneItemRules({ items, changes }: Store) {
      */
     async edit(
       db: DbSession,
-      where: ListAccess,
+      list: ListAccess,
       ref: ItemRef,
       fields: Edits,
       key?: string,
       seen: Seen = {}
     ): Promise<
-      | Done<{ id: number; item: Item | undefined }>
-      | { status: 'conflict'; version: number | undefined; item: Item | undefined; conflicts: Conflict[] }
+      | Done<{ id: number; item: FoundItem | undefined }>
+      | { status: 'conflict'; version: number | undefined; item: FoundItem | undefined; conflicts: Conflict[] }
       | NotEdited
       | Refused
     > {
-      const asked = askedBy(where.actorId, key, 'edit', where.id, ref, versionsOf(seen).join(), JSON.stringify(fields))
-      const outcome = await toOne<OutOfBounds | Conflicting>(db, asked, where, ref, seen, async (tx, list, item) => {
+      const asked = askedBy(list.actorId, key, 'edit', list.id, ref, versionsOf(seen).join(), JSON.stringify(fields))
+      const outcome = await toOne<OutOfBounds | Conflicting>(db, asked, list, ref, seen, async (tx, list, item) => {
         const before = contentOf(item)
         const { after, conflicts } = edited(before, fields, asked.at)
         const change = differenceOf(before, after)
@@ -119,7 +125,7 @@ export function oneItemRules({ items, changes }: Store) {
       })
       const isMade = 'detail' in outcome
       if (!isMade && outcome.status !== 'conflict') return outcome as NotEdited | Refused
-      const item = await items.find(db, where, ref)
+      const item = await items.find(db, list, ref)
       const conflicts = 'detail' in outcome ? (outcome.detail.conflicts ?? []) : (outcome as Conflicting).conflicts
       if (conflicts.length > 0) {
         return { status: 'conflict', version: isMade ? outcome.version : undefined, item, conflicts }

@@ -1,6 +1,5 @@
 import { type Field, fail } from '../field-error.ts'
-import { isFarLonger, isLonger, withoutUnseen } from '../text.ts'
-import { fold } from '../text-fold.ts'
+import { fold, isFarLonger, isLonger, withoutUnseen } from '../text.ts'
 
 /**
  * Quantities are whole thousandths: exact on every database, in JSON and when two of them are added. For web servers and
@@ -90,19 +89,38 @@ export function formatQuantity(thousandths: number, language: keyof typeof decim
   return rest === 0 ? ones : ones + decimalSigns[language] + String(rest).padStart(3, '0').replace(/0+$/, '')
 }
 
-/** `1,5 kg`, or `3` of what has no unit. */
+/** `1,5 kg`, `2 latas`, or `3` of what has no unit. */
 export const formatAmount = (thousandths: number, unit: string, language: keyof typeof decimalSigns): string =>
-  formatQuantity(thousandths, language) + (unit && ` ${unit}`)
+  formatQuantity(thousandths, language) + (unit && ` ${unitFor(thousandths, unit)}`)
 
-/** The same for a line, where `thousandthsInLine` reads it as it was. */
+/** The amount beside a name: none for one of what has no unit. */
+export const amountBeside = (thousandths: number, unit: string, language: keyof typeof decimalSigns): string =>
+  thousandths === ONE && unit === '' ? '' : formatAmount(thousandths, unit, language)
+
+/** `formatAmount` for a line, where `thousandthsInLine` reads it as it was. */
 export function amountForLine(thousandths: number, unit: string, language: keyof typeof decimalSigns): string {
   const amount = formatAmount(thousandths, unit, language)
   const number = formatQuantity(thousandths, language)
   return thousandthsInLine(number, unit) === thousandths ? amount : `0${amount}`
 }
 
-/** For the guide's whole-numbered column `quantidade`: never less than there is to buy. */
-export const wholeQuantity = (thousandths: number): number => Math.min(Math.ceil(thousandths / ONE), MAX_QUANTITY)
+/** By how many thousandths − and + change a quantity: grams and millilitres by a hundred, all else by one. */
+export const stepOf = (unit: string): number => (unit === 'g' || unit === 'ml' ? 100 * ONE : ONE)
+
+/** Whether an item may have so much. */
+export const isQuantity = (thousandths: number): boolean =>
+  Number.isSafeInteger(thousandths) && thousandths >= 1 && thousandths <= MAX_QUANTITY * ONE
+
+/** The guide's whole number for a quantity: never less than there is to buy. */
+export const wholeOf = (thousandths: number): number =>
+  Math.min(MAX_QUANTITY, Math.max(1, Math.ceil(thousandths / ONE)))
+
+/**
+ * An item's quantity, of the guide's rows, too: its thousandths, as long as the guide's whole number is what was written
+ * with them. Where it is another, somebody has changed that by hand, and it counts.
+ */
+export const quantityIn = ({ quantity, thousandths }: { quantity: number; thousandths: number | null }): number =>
+  thousandths !== null && wholeOf(thousandths) === quantity ? thousandths : quantity * ONE
 
 /** Other names of a unit, folded. Pieces need none. */
 const otherNames: Readonly<Record<string, string>> = {
@@ -130,4 +148,38 @@ export function readUnit(raw: unknown): Field<string> {
   if (known !== undefined) return { value: known }
   if (isLonger(word, MAX_UNIT)) return fail('field.tooLong', { max: MAX_UNIT })
   return /^\p{L}[\p{L}\p{M}\p{N} .'’/%-]*$/u.test(word) ? { value: word } : fail('field.unit')
+}
+
+/** What things come in, one and several of it, in the three languages: `2 caixas` are more of `1 caixa`. */
+const unitPairs = (
+  'caixa/caixas pacote/pacotes lata/latas garrafa/garrafas garrafão/garrafões frasco/frascos boião/boiões saco/sacos ' +
+  'embalagem/embalagens pack/packs cuvete/cuvetes grade/grades maço/maços molho/molhos dúzia/dúzias par/pares ' +
+  'fatia/fatias barra/barras rolo/rolos tablete/tabletes saqueta/saquetas tubo/tubos copo/copos peça/peças ' +
+  'caja/cajas paquete/paquetes botella/botellas bote/botes tarro/tarros manojo/manojos docena/docenas ' +
+  'bolsa/bolsas loncha/lonchas rebanada/rebanadas tableta/tabletas rollo/rollos sobre/sobres bandeja/bandejas pieza/piezas ' +
+  'box/boxes packet/packets can/cans tin/tins bottle/bottles jar/jars carton/cartons tub/tubs bunch/bunches dozen/dozens ' +
+  'bag/bags pair/pairs slice/slices bar/bars roll/rolls tube/tubes cup/cups piece/pieces lb/lbs pound/pounds pint/pints loaf/loaves'
+)
+  .split(' ')
+  .map(pair => pair.split('/') as [one: string, several: string])
+
+const pairsByForm = new Map(unitPairs.flatMap(pair => pair.map(form => [fold(form), pair] as const)))
+
+const pairOf = (unit: string) => pairsByForm.get(fold(unit))
+
+/** The same for all ways to write a unit, and for one and several of those that are known. */
+export const unitKey = (unit: string): string => fold(pairOf(unit)?.[0] ?? unit)
+
+/**
+ * A unit in the form that goes with a quantity: that of several above one. What both forms have in common stays as it was
+ * written, and so does a unit that is not known.
+ */
+export function unitFor(thousandths: number, unit: string): string {
+  if (unit === '') return unit
+  const right = pairOf(unit)?.[thousandths > 1000 ? 1 : 0]
+  if (right === undefined || fold(right) === fold(unit)) return unit
+  let same = 0
+  while (same < unit.length && fold(unit.charAt(same)) === fold(right.charAt(same))) same += 1
+  const made = unit.slice(0, same) + right.slice(same)
+  return /\p{Ll}/u.test(unit) ? made : made.toUpperCase()
 }

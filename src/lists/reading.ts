@@ -1,9 +1,9 @@
 import type { Store } from '../open-store.ts'
 import type { DbSession } from '../store/db-session.ts'
 import type { ListAccess } from './access.ts'
-import type { Item } from './item-queries.ts'
+import type { FoundItem } from './item-queries.ts'
 import { MAX_ITEMS } from './item-schema.ts'
-import type { ListRow } from './rows.ts'
+import type { Item, ListRow } from './rows.ts'
 import { type Ordering, orderingFrom } from './shops/groups.ts'
 
 /** Items that are read at a time. A long list is sent to programs part after part. */
@@ -30,20 +30,17 @@ export interface ListInfo {
   putAwayAt: number | null
   removedAt: number | null
   createdAt: number
+  /** The owner's name, where that is somebody else. */
+  owner?: string | undefined
 }
 
-export const listInfo = ({
-  id,
-  name,
-  version,
-  firstOf,
-  isTemplate,
-  putAwayAt,
-  removedAt,
-  createdAt
-}: ListRow): ListInfo => ({
-  ...{ id, name, version, putAwayAt, removedAt, createdAt },
-  isFirst: firstOf !== null,
+/** A list as this account sees it: to others who use it somebody's first list is one like any other. */
+export const listInfo = (
+  { id, name, version, firstOf, isTemplate, putAwayAt, removedAt, createdAt }: ListRow,
+  { actorId, owner }: Pick<ListAccess, 'actorId' | 'owner'>
+): ListInfo => ({
+  ...{ id, name, version, putAwayAt, removedAt, createdAt, owner },
+  isFirst: firstOf === actorId,
   isTemplate: isTemplate === 1
 })
 
@@ -55,10 +52,7 @@ export function readingRules({ items }: Store) {
     before: number | undefined,
     size: number
   ): Promise<Part> => {
-    const rows =
-      before === undefined
-        ? await items.newest(db, accountId, size + 1)
-        : await items.olderThan(db, accountId, before, size + 1)
+    const rows = await items.newest(db, accountId, size + 1, before)
     if (rows.length <= size) return { items: rows, olderThan: undefined }
     const shown = rows.slice(0, size)
     return { items: shown, olderThan: shown.at(-1)?.id }
@@ -90,34 +84,43 @@ export function readingRules({ items }: Store) {
      */
     async view(
       db: DbSession,
-      where: ListAccess
-    ): Promise<{ list: ListInfo; items: Item[]; ordering: Ordering } | undefined> {
-      const found = await items.onListWithOrders(db, where)
+      list: ListAccess
+    ): Promise<{ list: ListInfo; isShared: boolean; items: Item[]; ordering: Ordering } | undefined> {
+      const found = await items.onListWithOrders(db, list)
       if (!found) return undefined
       const open = found.items.filter(({ doneAt }) => doneAt === null)
       const done = found.items.filter(({ doneAt }) => doneAt !== null)
       done.sort((a, b) => (b.doneAt as number) - (a.doneAt as number) || b.id - a.id)
-      return { list: listInfo(found.list), items: [...open, ...done], ordering: orderingFrom(found.orders) }
+      return {
+        list: listInfo(found.list, list),
+        isShared: found.isShared,
+        items: [...open, ...done],
+        ordering: orderingFrom(found.orders)
+      }
     },
 
     /** Items of a list, the newest first, that were added before item `before`; with the list that they are of, in one query. */
     async page(
       db: DbSession,
-      where: ListAccess,
+      list: ListAccess,
       range: { before: number; limit: number }
     ): Promise<{ list: ListInfo; items: Item[] } | undefined> {
-      const found = await items.page(db, where, range)
-      return found && { list: listInfo(found.list), items: found.items }
+      const found = await items.page(db, list, range)
+      return found && { list: listInfo(found.list, list), items: found.items }
     },
 
-    isThere: async (db: DbSession, where: ListAccess): Promise<boolean> => (await items.list(db, where)) !== undefined,
+    isThere: async (db: DbSession, list: ListAccess): Promise<boolean> => (await items.list(db, list)) !== undefined,
 
     /** The names that programs gave to these. */
     uidsOf: (db: DbSession, accountId: number, ids: readonly number[]): Promise<Map<number, string>> =>
       items.uidsOf(db, accountId, ids),
 
     /** An item of a list by its number, or by the name that a program gave it. */
-    find: (db: DbSession, where: ListAccess, ref: number | string): Promise<Item | undefined> =>
-      items.find(db, where, ref)
+    find: (db: DbSession, list: ListAccess, ref: number | string): Promise<FoundItem | undefined> =>
+      items.find(db, list, ref),
+
+    /** The names of the others who ticked what is on a list, by the items' numbers; null for a guest. */
+    tickedBy: (db: DbSession, { actorId }: ListAccess, listId: number): Promise<Map<number, string | null>> =>
+      items.tickedBy(db, listId, actorId)
   }
 }

@@ -2,11 +2,10 @@ import { and, asc, count, eq, inArray, type SQL, sql } from 'drizzle-orm'
 import { type Db, padded } from '../store/db.ts'
 import { CalledOff } from '../store/failures.ts'
 import { itemContent, items, lists } from '../store/tables.ts'
-import { type ItemChange, isTouched, type ListContent } from './change-detail.ts'
-import { isFirst, isList, type ListRef } from './conditions.ts'
-import { type ItemContent, quantityIn, wholeOf } from './item-content.ts'
-
-export type { ListId, ListRef } from './conditions.ts'
+import { isFirst, isList, type ListRef, mayWrite } from './access.ts'
+import { type ItemChange, type ItemContent, isTouched, type ListContent } from './change-detail.ts'
+import { type ItemRef, isId, isUid } from './ids.ts'
+import { quantityIn, wholeOf } from './quantity.ts'
 
 /** An item, wherever it stands. */
 export interface Item extends ItemContent {
@@ -58,19 +57,23 @@ export const firstBefore = (accountId: number): ListRow => ({
   isTemplate: 0
 })
 
+/** What a change keeps of the list itself. */
+export const listContentOf = ({ name, isTemplate, putAwayAt, removedAt }: ListRow): ListContent => ({
+  ...{ name, putAwayAt, removedAt },
+  isTemplate: isTemplate === 1
+})
+
 /** A list in a transaction which has raised its version, so that nobody else changes it meanwhile. */
 export interface OpenList extends ListRow {
   /** What its items have in `listId`. */
   place: number
 }
 
-/** An item by its number, or by the name that a program gave it. */
-export type ItemRef = number | string
-
-export const isId = (ref: ItemRef): ref is number => typeof ref === 'number'
-export const isUid = (ref: ItemRef): ref is string => typeof ref === 'string'
+export const withPlace = (list: ListRow): OpenList => ({ ...list, place: list.firstOf === null ? list.id : 0 })
 
 const MAKE_FIRST_TRIES = 5
+/** In one statement, which a database answers well within its time. */
+const ROWS_AT_ONCE = 500
 
 const placeOf = ({ ownerId, place }: OpenList) => ({ accountId: ownerId, listId: place })
 const isOn = ({ ownerId, place }: OpenList) => and(eq(items.accountId, ownerId), eq(items.listId, place))
@@ -103,7 +106,8 @@ export const listRows = {
     const numberOf = ({ id }: ListRef) => (isFirst(id) ? 0 : id)
     const raise = async (ref: ListRef) => {
       const raised = { version: sql`${lists.version} + 1` }
-      return (await tx.update(lists).set(raised).where(isList(ref))).affectedRows > 0
+      const isOpen = and(isList(ref), mayWrite(tx, ref))
+      return (await tx.update(lists).set(raised).where(isOpen)).affectedRows > 0
     }
     // In one order, so that two who need the same lists do not wait for each other.
     for (const ref of refs.toSorted((a, b) => a.ownerId - b.ownerId || numberOf(a) - numberOf(b))) {
@@ -120,9 +124,26 @@ export const listRows = {
     for (const ref of refs) {
       // It is there, as its version has just been raised.
       const [found] = (await tx.select().from(lists).where(isList(ref))) as [ListRow]
-      opened.push({ ...found, place: found.firstOf === null ? found.id : 0 })
+      opened.push(withPlace(found))
     }
     return opened
+  },
+
+  /** A list's number. A first list that was never written to gets one now. @throws CalledOff where there is no such list */
+  async ensure(tx: Db, ref: ListRef, at: number): Promise<number> {
+    for (let tries = 0; tries <= MAKE_FIRST_TRIES; tries++) {
+      const [found] = await tx.select({ id: lists.id }).from(lists).where(isList(ref))
+      if (found) return found.id
+      if (!isFirst(ref.id)) break
+      await makeFirst(tx, ref.ownerId, at)
+    }
+    throw new CalledOff({ status: 'noList' })
+  },
+
+  /** Makes it another account's, with all that is on it. The account's first list is no longer that, and another one begins. */
+  async giveTo(tx: Db, list: OpenList, ownerId: number): Promise<void> {
+    await tx.update(items).set({ accountId: ownerId, listId: list.id }).where(isOn(list))
+    await tx.update(lists).set({ ownerId, firstOf: null }).where(eq(lists.id, list.id))
   },
 
   all: (tx: Db, list: OpenList): Promise<Item[]> => read(tx, list),
@@ -153,8 +174,19 @@ export const listRows = {
     return (await tx.select({ id: items.id }).from(items).where(isNamed)).length > 0
   },
 
-  add: (tx: Db, list: OpenList, content: ItemContent): Promise<number> =>
-    tx.insertReturningId(items, { ...stored(list, content), ...placeOf(list) }),
+  /** Returns their numbers, which rise in the order given. Nothing else of this change may be on the list yet. */
+  async add(tx: Db, list: OpenList, contents: readonly ItemContent[]): Promise<number[]> {
+    const rows = contents.map(content => ({ ...stored(list, content), ...placeOf(list) }))
+    const [only] = rows
+    if (!only) return []
+    if (rows.length === 1) return [await tx.insertReturningId(items, only)]
+    for (let at = 0; at < rows.length; at += ROWS_AT_ONCE) {
+      await tx.insert(items).values(rows.slice(at, at + ROWS_AT_ONCE))
+    }
+    const isNew = and(isOn(list), eq(items.version, list.version))
+    const added = await tx.select({ id: items.id }).from(items).where(isNew).orderBy(asc(items.id))
+    return added.map(({ id }) => id)
+  },
 
   /** Under the number that it had; false where that is on another list. */
   putBack: async (tx: Db, list: OpenList, id: number, content: ItemContent): Promise<boolean> =>
@@ -184,15 +216,15 @@ export const listRows = {
   ): Promise<ItemChange[]> {
     const found = await listRows.some(tx, list, [...done, ...open])
     const isWanted = new Set(done)
-    const told = [...found.values()].map(({ id, doneAt }) => {
+    const changed = [...found.values()].map(({ id, doneAt }) => {
       const now = isWanted.has(id) ? (doneAt ?? at) : null
       return { id, before: { doneAt }, after: { doneAt: now } }
     })
-    const touched = told.filter(isTouched)
-    const idsOf = (of: typeof told) => of.map(({ id }) => id)
+    const touched = changed.filter(isTouched)
+    const idsOf = (of: typeof changed) => of.map(({ id }) => id)
     await listRows.tick(tx, list, idsOf(touched.filter(({ after }) => after.doneAt !== null)), at)
     await listRows.tick(tx, list, idsOf(touched.filter(({ after }) => after.doneAt === null)), null)
-    return told
+    return changed
   },
 
   /** What became of each. */
@@ -208,15 +240,25 @@ export const listRows = {
 
   async move(tx: Db, from: OpenList, to: OpenList, ids: readonly number[]): Promise<void> {
     if (ids.length === 0) return
-    const moved = { listId: to.place, version: to.version }
+    const moved = { ...placeOf(to), version: to.version }
     await tx
       .update(items)
       .set(moved)
       .where(and(inArray(items.id, padded(ids)), isOn(from)))
   },
 
-  async setList(tx: Db, { id }: ListRow, { name, isTemplate, putAwayAt, removedAt }: ListContent): Promise<void> {
-    const content = { name, putAwayAt, removedAt, isTemplate: isTemplate ? 1 : 0 }
+  /** What is undefined stays as it is. */
+  async setList(
+    tx: Db,
+    { id }: ListRow,
+    { name, isTemplate, putAwayAt, removedAt }: Partial<ListContent>
+  ): Promise<void> {
+    const content = {
+      name,
+      putAwayAt,
+      removedAt,
+      isTemplate: isTemplate === undefined ? undefined : Number(isTemplate)
+    }
     await tx.update(lists).set(content).where(eq(lists.id, id))
   }
 }

@@ -1,28 +1,26 @@
 import type { Store } from '../open-store.ts'
 import type { Db, DbSession } from '../store/db-session.ts'
 import { CalledOff } from '../store/failures.ts'
-import type { ListAccess } from './access.ts'
-import { type Additions, additionsIn } from './add-items.ts'
-import { addAll, makeRoom } from './adding.ts'
-import type { Asked } from './changes.ts'
-import type { ItemContent } from './item-content.ts'
-import type { Item } from './item-queries.ts'
-import type { Addition } from './listeners.ts'
+import type { ListAccess, ListId } from './access.ts'
+import { type Additions, addAll, additionsIn, makeRoom } from './add-items.ts'
+import { type ItemContent, missingOf } from './change-detail.ts'
+import { type Asked, askedBy, type Done, type Refused, resultOf } from './changes.ts'
+import type { ItemRef } from './ids.ts'
 import { type NoneThere, type Nothing, onceEach, type Strict } from './many-items.ts'
-import { askedBy, type Done, missingOf, type Refused, resultOf } from './outcomes.ts'
-import { contentOf, type ItemRef, type ListId, listRows, type OpenList } from './rows.ts'
+import { handOnPictures } from './pictures/queries.ts'
+import { contentOf, type Item, listRows, type OpenList, withPlace } from './rows.ts'
 
 interface NotCopied {
   status: 'full' | 'sameList' | 'outOfBounds'
 }
 
-/** Rules that move or copy items between lists of an account. */
-export function transferRules({ items, changes }: Store) {
+/** Rules that move or copy items between lists that an account may use. */
+export function transferRules({ items, changes, members }: Store) {
   return {
     /** Moves items to another list of the account. With `strict`: all of them or none. */
     async move<R extends ItemRef>(
       db: DbSession,
-      where: ListAccess,
+      list: ListAccess,
       refs: readonly R[],
       to: ListId,
       key?: string,
@@ -33,19 +31,18 @@ export function transferRules({ items, changes }: Store) {
       | NoneThere
       | { status: 'full' | 'sameList' }
     > {
-      const asked = askedBy(where.actorId, key, 'move', where.id, to, refs.join())
+      const asked = askedBy(list.actorId, key, 'move', list.id, to, refs.join())
+      const there = await members.accessTo(db, list.actorId, to)
       const outcome = await changes.compose<NoneThere | { status: 'full' | 'sameList' }>(
         db,
         asked,
         async (tx, write) => {
-          const [from, target] = (await listRows.open(tx, [where, { ...where, id: to }], asked.at)) as [
-            OpenList,
-            OpenList
-          ]
+          const [from, target] = (await listRows.open(tx, [list, there], asked.at)) as [OpenList, OpenList]
           if (from.id === target.id) throw new CalledOff({ status: 'sameList' })
           const found = await chosen(tx, from, refs, strict)
           const moved = found.map(item => ({ id: item.id, content: contentOf(item) }))
           await makeRoom(tx, target, moved.length)
+          await handOnPictures(tx, found, { from: from.ownerId, to: target.ownerId })
           await listRows.move(
             tx,
             from,
@@ -68,14 +65,15 @@ export function transferRules({ items, changes }: Store) {
     /** Copies items to another list, unticked. With `strict`: all of them or none. `nothing`: none of them is there. */
     async copy(
       db: DbSession,
-      where: ListAccess,
+      list: ListAccess,
       refs: readonly ItemRef[],
       to: ListId,
       key?: string,
       { merge = false, strict = false }: Strict & { merge?: boolean } = {}
     ): Promise<Done<Additions> | Refused | NoneThere | NotCopied | Nothing> {
-      const asked = askedBy(where.actorId, key, 'copy', where.id, to, refs.join(), String(merge))
-      return copied(db, asked, where, to, { merge, strict }, (tx, from) => chosen(tx, from, refs, strict))
+      const asked = askedBy(list.actorId, key, 'copy', list.id, to, refs.join(), String(merge))
+      const there = await members.accessTo(db, list.actorId, to)
+      return copied(db, asked, list, there, { merge, strict }, (tx, from) => chosen(tx, from, refs, strict))
     },
 
     /**
@@ -84,14 +82,14 @@ export function transferRules({ items, changes }: Store) {
      */
     async fill(
       db: DbSession,
-      where: ListAccess,
+      list: ListAccess,
       from: ListId,
       key?: string,
       { merge = true, strict = false }: Strict & { merge?: boolean } = {}
     ): Promise<Done<Additions> | Refused | NotCopied | Nothing> {
-      const asked = askedBy(where.actorId, key, 'fill', where.id, from, String(merge))
-      const source = { ...where, id: from }
-      return copied(db, asked, source, where.id, { merge, strict }, (tx, list) => listRows.all(tx, list))
+      const asked = askedBy(list.actorId, key, 'fill', list.id, from, String(merge))
+      const source = await members.accessTo(db, list.actorId, from)
+      return copied(db, asked, source, list, { merge, strict }, (tx, open) => listRows.all(tx, open))
     }
   }
 
@@ -107,29 +105,25 @@ export function transferRules({ items, changes }: Store) {
     db: DbSession,
     asked: Asked,
     source: ListAccess,
-    to: ListId,
+    target: ListAccess,
     { merge, strict }: { merge: boolean; strict: boolean },
     read: (tx: Db, from: OpenList) => Promise<readonly Item[]>
   ): Promise<Done<Additions> | Refused | NotCopied | Nothing | R> {
     // The list that is copied from does not change, so reading it need not wait for those who write there.
     const from = await items.list(db, source)
-    const outcome = await changes.decide<NotCopied | Nothing | R>(
-      db,
-      asked,
-      { ...source, id: to },
-      async (tx, list) => {
-        if (!from) throw new CalledOff({ status: 'noList' })
-        if (list.id === from.id) throw new CalledOff<NotCopied>({ status: 'sameList' })
-        const found = await read(tx, { ...from, place: from.firstOf === null ? from.id : 0 })
-        if (found.length === 0 && !strict) throw new CalledOff<Nothing>({ status: 'nothing' })
-        const contents = found.map(item => ({ ...contentOf(item), uid: null, doneAt: null }))
-        const became = await addAll(tx, list, contents, merge)
-        const added = became.items.flatMap(({ before, after }) =>
-          before === null && after ? [after as ItemContent] : []
-        )
-        return { kind: 'copy', detail: { ...became, from: from.id }, added } satisfies Addition
-      }
-    )
+    const outcome = await changes.decide<NotCopied | Nothing | R>(db, asked, target, async (tx, list) => {
+      if (!from) throw new CalledOff({ status: 'noList' })
+      if (list.id === from.id) throw new CalledOff<NotCopied>({ status: 'sameList' })
+      const found = await read(tx, withPlace(from))
+      if (found.length === 0 && !strict) throw new CalledOff<Nothing>({ status: 'nothing' })
+      await handOnPictures(tx, found, { from: from.ownerId, to: list.ownerId })
+      const contents = found.map(item => ({ ...contentOf(item), uid: null, doneAt: null }))
+      const became = await addAll(tx, list, contents, merge)
+      const added = became.items.flatMap(({ before, after }) =>
+        before === null && after ? [after as ItemContent] : []
+      )
+      return { kind: 'copy', detail: { ...became, from: from.id }, added }
+    })
     return resultOf(outcome, made => additionsIn(made))
   }
 }

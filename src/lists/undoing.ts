@@ -3,11 +3,17 @@ import type { Db, DbSession } from '../store/db-session.ts'
 import { CalledOff } from '../store/failures.ts'
 import type { ChangeKind } from '../store/tables.ts'
 import type { ListAccess } from './access.ts'
-import { differenceOf, type ItemChange, isTouched, type ListContent } from './change-detail.ts'
-import type { Change } from './history-queries.ts'
-import type { ItemContent } from './item-content.ts'
-import { askedBy, type Done, type Refused, resultOf } from './outcomes.ts'
-import { contentOf, listRows, type OpenList } from './rows.ts'
+import {
+  differenceOf,
+  type ItemChange,
+  type ItemContent,
+  isTouched,
+  type ListContent,
+  reversed
+} from './change-detail.ts'
+import { askedBy, type Done, type Refused, resultOf } from './changes.ts'
+import type { Change, NamedChange } from './history-queries.ts'
+import { contentOf, listContentOf, listRows, type OpenList } from './rows.ts'
 
 /** How long a change can be taken back. */
 export const UNDO_MS = 30 * 24 * 60 * 60_000
@@ -17,9 +23,17 @@ export const UNDO_MS = 30 * 24 * 60 * 60_000
  * `tooOld`: it is older than 30 days. `overtaken`: the same items were changed since. `moved`: going back to a version would
  * undo half of a move between two lists. There being too many items is no reason: undoing may exceed MAX_ITEMS.
  */
-export type NotUndone = { status: 'notThere' | 'undone' | 'tooOld' | 'overtaken' | 'moved' }
+type NotUndone = { status: 'notThere' | 'undone' | 'tooOld' | 'overtaken' | 'moved' }
 
-export type UndoOutcome = Done<{ kind: ChangeKind; items: ItemChange[] }> | Refused | NotUndone
+/** `who`: the name of whose change it was, where another than who asks had made it. */
+type UndoOutcome = Done<{ kind: ChangeKind; items: ItemChange[]; who?: string | undefined }> | Refused | NotUndone
+
+/** The name of who made a change, where that is another than who asks. */
+export const otherThan = ({ actorId }: ListAccess, { accountId, who }: NamedChange): string | undefined =>
+  accountId === actorId ? undefined : (who ?? undefined)
+
+/** More are on no page of the history. */
+const MAX_TICKS = 100
 
 const no = (status: NotUndone['status']) => new CalledOff<NotUndone>({ status })
 
@@ -35,12 +49,14 @@ const isStill = (item: ItemContent, after: Partial<ItemContent>): boolean =>
     name === 'doneAt' ? (item.doneAt === null) === (value === null) : item[name as keyof ItemContent] === value
   )
 
-/** Turns changes round, so that doing them undoes the given ones. */
-const reversed = (items: readonly ItemChange[]): ItemChange[] =>
-  items.filter(isTouched).map(({ id, before, after }) => ({ id, before: after, after: before }))
+/** What an undo keeps of the change that it takes back. */
+const asUndone = ({ version, detail }: Change) => ({
+  undoes: version,
+  ...(detail.undoes !== undefined && !detail.again && { again: true as const })
+})
 
 /** Rules that undo changes of a list. */
-export function undoRules({ changes, history }: Store) {
+export function undoRules({ accounts, changes, history, members }: Store) {
   /** Makes these changes to a list. @throws CalledOff when an item is no longer as its change says it was */
   const apply = async (tx: Db, list: OpenList, wanted: readonly ItemChange[]): Promise<void> => {
     const found = await listRows.some(
@@ -69,11 +85,10 @@ export function undoRules({ changes, history }: Store) {
     list: OpenList,
     { before, after }: Record<'before' | 'after', Partial<ListContent>>
   ) => {
-    const { name, isTemplate, putAwayAt, removedAt } = list
-    const now: ListContent = { name, isTemplate: isTemplate === 1, putAwayAt, removedAt }
+    const now = listContentOf(list)
     const isAsLeft = Object.entries(after).every(([field, value]) => now[field as keyof ListContent] === value)
     if (!isAsLeft) throw no('overtaken')
-    await listRows.setList(tx, list, { ...now, ...before })
+    await listRows.setList(tx, list, before)
   }
 
   const find = async (db: Db, { id }: OpenList, version: number): Promise<Change | undefined> =>
@@ -89,24 +104,29 @@ export function undoRules({ changes, history }: Store) {
       await history.markRedone(tx, list, version, { after: detail.since, before: version })
   }
 
+  /** @throws CalledOff for one that cannot be undone any more */
+  const check = ({ undoneBy, at }: Change, now: number): void => {
+    if (undoneBy !== null) throw no('undone')
+    if (at < now - UNDO_MS) throw no('tooOld')
+  }
+
   const takeBack = async (tx: Db, list: OpenList, change: Change | undefined, at: number): Promise<Change> => {
     if (!change || change.version >= list.version || !isUndoable(change)) throw no('notThere')
-    if (change.undoneBy !== null) throw no('undone')
-    if (change.at < at - UNDO_MS) throw no('tooOld')
+    check(change, at)
     await mark(tx, list, change)
     return change
   }
 
   return {
     /** Undoes one change. That is a change, too, and can be undone. */
-    async undo(db: DbSession, where: ListAccess, version: number, key?: string): Promise<UndoOutcome> {
-      const asked = askedBy(where.actorId, key, 'undo', where.id, version)
+    async undo(db: DbSession, list: ListAccess, version: number, key?: string): Promise<UndoOutcome> {
+      const asked = askedBy(list.actorId, key, 'undo', list.id, version)
       // Undoing a move needs both lists, and only the change knows the other one.
-      const [before] = await history.page(db, where, { before: version + 1, limit: 1 })
+      const [before] = await history.page(db, list, { before: version + 1, limit: 1 })
       const asWas = before?.version === version ? before : undefined
       const pair = asWas?.detail.pair
+      const refs = [list, ...(pair ? [await members.accessTo(db, list.actorId, pair.listId)] : [])]
       const outcome = await changes.compose<NotUndone>(db, asked, async (tx, write) => {
-        const refs = [where, ...(pair ? [{ ...where, id: pair.listId }] : [])]
         const [list, other] = (await listRows.open(tx, refs, asked.at)) as [OpenList, OpenList | undefined]
         const change = await takeBack(tx, list, await find(tx, list, version), asked.at)
         const back = reversed(change.detail.items)
@@ -119,7 +139,7 @@ export function undoRules({ changes, history }: Store) {
               kind: 'undo',
               detail: {
                 items: reversed(half.detail.items),
-                undoes: pair.version,
+                ...asUndone(half),
                 pair: { listId: list.id, version: list.version }
               }
             },
@@ -127,7 +147,7 @@ export function undoRules({ changes, history }: Store) {
           )
           return write(list, {
             kind: 'undo',
-            detail: { items: back, undoes: version, pair: { listId: other.id, version: other.version } }
+            detail: { items: back, ...asUndone(change), pair: { listId: other.id, version: other.version } }
           })
         }
         await apply(tx, list, back)
@@ -135,19 +155,45 @@ export function undoRules({ changes, history }: Store) {
         if (change.detail.list) await applyToList(tx, list, change.detail.list)
         return write(list, {
           kind: 'undo',
-          detail: { items: back, undoes: version, ...(listChange && { list: listChange }) }
+          detail: { items: back, ...asUndone(change), ...(listChange && { list: listChange }) }
         })
       })
-      return resultOf(outcome, ({ detail }) => ({ kind: asWas?.kind ?? 'undo', items: detail.items }))
+      const who = asWas && otherThan(list, asWas)
+      return resultOf(outcome, ({ detail }) => ({ kind: asWas?.kind ?? 'undo', items: detail.items, who }))
+    },
+
+    /** Undoes the ticks from change `first` to change `last`, as one change. Refused where anything else is among them. */
+    async undoTicks(
+      db: DbSession,
+      where: ListAccess,
+      { first, last }: { first: number; last: number },
+      key?: string
+    ): Promise<UndoOutcome> {
+      const asked = askedBy(where.actorId, key, 'undo ticks', where.id, first, last)
+      let makerId = where.actorId
+      const outcome = await changes.decide<NotUndone>(db, asked, where, async (tx, list) => {
+        if (last >= list.version || last - first >= MAX_TICKS) throw no('notThere')
+        const range = { after: first - 1, before: last + 1 }
+        const ticks = (await history.between(tx, list.id, { ...range, limit: MAX_TICKS })).filter(isUndoable)
+        if (ticks.length === 0 || ticks.some(({ kind }) => kind !== 'tick')) throw no('notThere')
+        for (const change of ticks) check(change, asked.at)
+        makerId = ticks[0]?.accountId ?? makerId
+        const back = ticks.flatMap(({ detail }) => reversed(detail.items))
+        await apply(tx, list, back)
+        await history.markUndone(tx, list, range)
+        return { kind: 'undo', detail: { items: back, undoes: last, since: first - 1 } }
+      })
+      const maker = makerId === where.actorId ? undefined : await accounts.findIdentity(db, makerId)
+      return resultOf(outcome, ({ detail }) => ({ kind: 'tick' as const, items: detail.items, who: maker?.name }))
     },
 
     /**
      * Undoes all changes after `version`, as one change. Refused where an item was moved to or from another list since: it
      * would be on both lists afterwards, or on none.
      */
-    async undoSince(db: DbSession, where: ListAccess, version: number, key?: string): Promise<UndoOutcome> {
-      const asked = askedBy(where.actorId, key, 'undo since', where.id, version)
-      const outcome = await changes.decide<NotUndone>(db, asked, where, async (tx, list) => {
+    async undoSince(db: DbSession, list: ListAccess, version: number, key?: string): Promise<UndoOutcome> {
+      const asked = askedBy(list.actorId, key, 'undo since', list.id, version)
+      const outcome = await changes.decide<NotUndone>(db, asked, list, async (tx, list) => {
         if (version >= list.version - 1) throw no('notThere')
         const then = new Map<number, ItemContent>()
         const now = new Map((await listRows.all(tx, list)).map(item => [item.id, item]))
@@ -162,14 +208,8 @@ export function undoRules({ changes, history }: Store) {
         if (oldest?.version !== version + 1) throw no('tooOld')
         if (oldest.at < asked.at - UNDO_MS) throw no('tooOld')
         if ([...moved].some(id => then.has(id) !== now.has(id))) throw no('moved')
-        const done: ItemChange[] = []
-        const removed = [...now.values()].filter(({ id }) => !then.has(id))
-        await listRows.remove(
-          tx,
-          list,
-          removed.map(({ id }) => id)
-        )
-        for (const item of removed) done.push({ id: item.id, before: contentOf(item), after: null })
+        const added = [...now.values()].filter(({ id }) => !then.has(id))
+        const done = await listRows.removeAll(tx, list, added)
         for (const [id, content] of then) {
           const item = now.get(id)
           if (!item) {

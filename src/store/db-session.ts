@@ -1,11 +1,11 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { databaseReadOnly, databaseUnavailable, storageFull } from '../errors.ts'
-import type { Bill } from './bill.ts'
 import type { Answer } from './connection.ts'
 import { Db, Transaction } from './db.ts'
 import type { Dialect, UniqueKey } from './dialect.ts'
 import type { StoreEvents } from './events.ts'
 import { failureName } from './failures.ts'
+import type { QueryContext } from './query-context.ts'
 
 export type { Db } from './db.ts'
 
@@ -16,16 +16,17 @@ const ELSEWHERE_MS = 1500
 const LAST_TRY_MS = 250
 
 /**
- * What one request, command or job does in the database: its deadline, its bill, and the ways to run statements under them. It is
+ * What one request, command or job does in the database: its deadline, what it has cost, and the ways to run statements under them. It is
  * passed along, so that a statement deep inside knows the one deadline.
  */
-export class DbSession extends Db implements Bill {
+export class DbSession extends Db implements QueryContext {
   readonly requestId: string | undefined
   readonly job: string | undefined
   databaseMs = 0
   roundTrips = 0
   node: string | undefined
   caughtUpNode: string | undefined
+  mayLag = false
   readonly #dialect: Dialect
   readonly #events: StoreEvents
   readonly #limitMs: number
@@ -45,7 +46,7 @@ export class DbSession extends Db implements Bill {
     job?: string,
     writableWithinMs = limitMs
   ) {
-    super(dialect.spelling)
+    super(dialect.flavor)
     this.#dialect = dialect
     this.#events = events
     this.#limitMs = limitMs
@@ -122,7 +123,7 @@ export class DbSession extends Db implements Bill {
   /** @see Dialect.transaction */
   transaction<R>(unit: (tx: Db) => Promise<R>): Promise<R> {
     return this.#unlessGivenUp(() =>
-      this.#dialect.transaction(this, run => unit(new Transaction(this.#dialect.spelling, run)))
+      this.#dialect.transaction(this, run => unit(new Transaction(this.#dialect.flavor, run)))
     )
   }
 

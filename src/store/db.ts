@@ -3,14 +3,14 @@ import type { PgDatabase, PgInsertValue, PgQueryResultHKT, PgTable, PgUpdateSetS
 import type { Answer } from './connection.ts'
 
 /** What a write did. */
-export interface Touched {
+interface Touched {
   affectedRows: number
 }
 
-type Run = (sql: string, params: unknown[], isSelect: boolean) => Promise<Answer>
+export type Run = (sql: string, params: unknown[], isSelect: boolean) => Promise<Answer>
 
 /** What the databases do not have alike. `never`: to each query builder our tables are its own, and so is what is made of them. */
-export interface Spelling<Builder = object> {
+export interface SqlFlavor<Builder = object> {
   /** drizzle's query builder over what runs statements. */
   builderOver(run: Run): Builder
   insertNew(db: Builder, into: never, row: never): unknown
@@ -23,7 +23,7 @@ export interface Spelling<Builder = object> {
 /** What the three query builders have alike. */
 interface Builder {
   select: PgDatabase<PgQueryResultHKT>['select']
-  insert<T extends PgTable>(into: T): { values(row: PgInsertValue<T>): PromiseLike<Touched> }
+  insert<T extends PgTable>(into: T): { values(rows: PgInsertValue<T> | PgInsertValue<T>[]): PromiseLike<Touched> }
   update<T extends PgTable>(
     table: T
   ): { set(values: PgUpdateSetSource<T>): { where(condition: SQL | undefined): PromiseLike<Touched> } }
@@ -32,18 +32,18 @@ interface Builder {
 
 /** What queries are made and run with: a request's session, or a transaction in it. */
 export abstract class Db {
-  readonly #spelling: Spelling
+  readonly flavor: SqlFlavor
   #made: Builder | undefined
 
-  constructor(spelling: Spelling) {
-    this.#spelling = spelling
+  constructor(flavor: SqlFlavor) {
+    this.flavor = flavor
   }
 
   protected abstract run(sql: string, params: unknown[], isSelect: boolean): Promise<Answer>
 
   /** Made when first needed: it takes 12 µs, and a page needs none. */
   get #builder(): Builder {
-    this.#made ??= this.#spelling.builderOver((...statement) => this.run(...statement)) as Builder
+    this.#made ??= this.flavor.builderOver((...statement) => this.run(...statement)) as Builder
     return this.#made
   }
 
@@ -66,26 +66,26 @@ export abstract class Db {
 
   /** Unless a row with one of its keys is there. */
   async insertNew<T extends PgTable>(into: T, row: PgInsertValue<T>): Promise<Touched> {
-    return this.#spelling.insertNew(this.#builder, into as never, row as never) as PromiseLike<Touched>
+    return this.flavor.insertNew(this.#builder, into as never, row as never) as PromiseLike<Touched>
   }
 
   /** In a transaction alone. @returns the number that the database gave to the row */
   insertReturningId<T extends PgTable>(into: T, row: PgInsertValue<T>): Promise<number> {
-    return this.#spelling.insertReturningId(this.#builder, into as never, row as never) as Promise<number>
+    return this.flavor.insertReturningId(this.#builder, into as never, row as never) as Promise<number>
   }
 
   /** Any `limit` of the rows. In SQLite of a table with row ids alone. */
   async deleteSome(from: PgTable, condition: SQL, limit: number): Promise<Touched> {
-    return this.#spelling.deleteSome(this.#builder, from as never, condition, limit) as PromiseLike<Touched>
+    return this.flavor.deleteSome(this.#builder, from as never, condition, limit) as PromiseLike<Touched>
   }
 
   /** Until the transaction ends nobody else writes what the query reads. */
   forUpdate<Q extends PromiseLike<unknown>>(query: Q): Q {
-    return this.#spelling.forUpdate(query as never) as Q
+    return this.flavor.forUpdate(query as never) as Q
   }
 
   toQuery(query: SQLWrapper): Query {
-    return this.#spelling.toQuery(query.getSQL())
+    return this.flavor.toQuery(query.getSQL())
   }
 
   /** A SELECT that is text already. @returns the columns' values of each row */
@@ -97,8 +97,8 @@ export abstract class Db {
 export class Transaction extends Db {
   protected readonly run: Run
 
-  constructor(spelling: Spelling, run: Run) {
-    super(spelling)
+  constructor(flavor: SqlFlavor, run: Run) {
+    super(flavor)
     this.run = run
   }
 }
@@ -108,9 +108,11 @@ export class Transaction extends Db {
  * placeholders, and its rows come as they are.
  */
 export function builtOnce(build: (db: Db) => SQLWrapper) {
-  let built: Query | undefined
+  /** Tests have several databases in one process. */
+  const byFlavor = new Map<SqlFlavor, Query>()
   return (db: Db, values: Record<string, unknown>): Promise<unknown[][]> => {
-    built ??= db.toQuery(build(db))
+    const built = byFlavor.get(db.flavor) ?? db.toQuery(build(db))
+    byFlavor.set(db.flavor, built)
     return db.rows({ sql: built.sql, params: fillPlaceholders(built.params, values) })
   }
 }

@@ -1,35 +1,33 @@
 import type { Survey } from './adoption/survey.ts'
-import type { Bill } from './bill.ts'
 import type { Answer, NodeInfo } from './connection.ts'
-import type { Spelling } from './db.ts'
+import type { Run, SqlFlavor } from './db.ts'
 import type { Verdict } from './failures.ts'
 import type { PoolGauges } from './pool/types.ts'
+import type { QueryContext } from './query-context.ts'
 
 /** What must be unique, and means something when it is there already. */
-export type UniqueKey = 'email' | 'change' | 'session' | 'loginFailure'
+export type UniqueKey = 'email' | 'change'
 
 export interface CausalReads {
   total: number
   ms: number
 }
 
-export type Run = (sql: string, params: unknown[], isSelect: boolean) => Promise<Answer>
-
 /** Everything the three databases do differently, and nothing else. */
 export interface Dialect {
   readonly engine: 'mysql' | 'postgres' | 'sqlite'
-  /** One statement, once, by the bill's deadline. */
-  run(bill: Bill, sql: string, params: unknown[], isSelect: boolean): Promise<Answer>
+  /** One statement, once, by the deadline of its context. */
+  run(context: QueryContext, sql: string, params: unknown[], isSelect: boolean): Promise<Answer>
   /** @throws what `unit` threw, or the error of BEGIN or COMMIT; but for CalledOff, the connection is then destroyed, never reused */
-  transaction<R>(bill: Bill, unit: (run: Run) => Promise<R>): Promise<R>
-  readonly spelling: Spelling
+  transaction<R>(context: QueryContext, unit: (run: Run) => Promise<R>): Promise<R>
+  readonly flavor: SqlFlavor
   /** Waits until what another request committed is as safe as a commit of one's own: on disk, and on the standbys that must have it. */
-  settle(bill: Bill): Promise<void>
+  settle(context: QueryContext): Promise<void>
   verdict(error: unknown): Verdict
   /** Whether a duplicate is one of this key, and not of another that the table has. */
   broke(error: unknown, key: UniqueKey): boolean
   /** The node at the other end of a connection that answers right now; never waits for causality. One round trip. */
-  ping(bill: Bill, timeoutMs: number): Promise<{ node: string; role: string }>
+  ping(context: QueryContext, timeoutMs: number): Promise<{ node: string; role: string }>
   /** The same and more, for operators. */
   nodeInfo(timeoutMs: number): Promise<NodeInfo>
   /** The nodes that all writes wait for right now, as they are slow; `?` for one that could not be asked. Takes a second or more. */

@@ -8,14 +8,14 @@ import { knownMigrations, type Migration } from './migration-files.ts'
 import { type Applied, findNewer, judgeSchema, leftBehind } from './schema-window.ts'
 import { freeStuckLists } from './stuck-lists.ts'
 
-export interface HeldBack {
+interface HeldBack {
   name: string
   serves: string
   /** Who could not serve after it, as in `web01 (0.1.0)`. */
   servers: string[]
 }
 
-export interface MigrationReport extends Adoption {
+interface MigrationReport extends Adoption {
   /** What was mended before and after, as found. */
   mended: string[]
   applied: string[]

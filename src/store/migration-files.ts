@@ -1,9 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
-import { isRelease } from '../release.ts'
+import { isRelease, releaseFile } from '../release.ts'
 
-const MIGRATIONS = fileURLToPath(new URL('../../migrations', import.meta.url))
+const MIGRATIONS = releaseFile('migrations')
 
 export interface Migration {
   version: number

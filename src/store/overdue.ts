@@ -1,7 +1,17 @@
 import { lt } from 'drizzle-orm'
 import type { PgColumn, PgTable } from 'drizzle-orm/pg-core'
 import type { Db } from './db.ts'
-import { changes, fileFolders, lists, loginFailures, servers, sessions, tokens } from './tables.ts'
+import {
+  changes,
+  fileFolders,
+  lists,
+  loginFailures,
+  mails,
+  passwordResets,
+  servers,
+  sessions,
+  tokens
+} from './tables.ts'
 
 /** What is of no more use after a while, and the column that says when. */
 const prunable = {
@@ -12,7 +22,9 @@ const prunable = {
   loginFailures: { table: loginFailures, column: loginFailures.failedAt },
   servers: { table: servers, column: servers.seenAt },
   fileFolders: { table: fileFolders, column: fileFolders.seenAt },
-  tokens: { table: tokens, column: tokens.forgetAt }
+  tokens: { table: tokens, column: tokens.forgetAt },
+  passwordResets: { table: passwordResets, column: passwordResets.expiresAt },
+  mails: { table: mails, column: mails.dueAt }
 } satisfies Record<string, { table: PgTable; column: PgColumn }>
 
 export type Prunable = keyof typeof prunable

@@ -1,4 +1,5 @@
 import { bigint, bigserial, type PgColumn, type PgTable, pgTable as table, text } from 'drizzle-orm/pg-core'
+import type { Language } from '../i18n/index.ts'
 
 /**
  * Every table of the application; migrations/ makes them. The lab guide's tables and columns keep their Portuguese names here and
@@ -75,6 +76,37 @@ export const lists = table('lists', {
   isTemplate: number('is_template').notNull()
 })
 
+/** What somebody may do with a list: read it, write on it, or, as its owner, also share and remove it. */
+export type Role = 'owner' | 'writer' | 'reader'
+
+/** Who uses a list beside its owner. */
+export const members = table('list_members', {
+  listId: number('list_id').notNull(),
+  accountId: number('account_id').notNull(),
+  role: text('role').$type<MemberRole>().notNull(),
+  joinedAt: number('joined_at').notNull()
+})
+
+export type MemberRole = Exclude<Role, 'owner'>
+
+/** Links to a list: by which people are invited, or which show it to whoever has them. */
+export const invitations = table('invitations', {
+  id: text('id').notNull(),
+  /** Whoever reads the table has no link. */
+  hash: text('token_hash').notNull(),
+  listId: number('list_id').notNull(),
+  role: text('role').$type<MemberRole>().notNull(),
+  createdAt: number('created_at').notNull(),
+  expiresAt: number('expires_at').notNull(),
+  /** 1: several may accept it. */
+  isReusable: number('is_reusable').notNull(),
+  /** 1: it invites nobody, and whoever has it may do as `role` says, without an account. */
+  isGuest: number('is_guest').notNull(),
+  /** When it was accepted last; a guest's link never is. */
+  usedAt: number('used_at'),
+  revokedAt: number('revoked_at')
+})
+
 export type ChangeKind =
   | 'add'
   | 'remove'
@@ -93,6 +125,7 @@ export type ChangeKind =
   | 'drop'
   | 'restore'
   | 'picture'
+  | 'member'
 
 /** What happened to each list, one row a change, numbered without gaps. */
 export const changes = table('changes', {
@@ -226,6 +259,46 @@ export const tokens = table('tokens', {
   forgetAt: number('forget_at').notNull()
 })
 
+/** Who signs in to which account by OpenID Connect. */
+export const openIdLogins = table('openid_logins', {
+  /** A hash of the issuer and the subject: databases differ in which texts are the same. */
+  id: text('id').notNull(),
+  accountId: number('account_id').notNull(),
+  /** The provider, and whom it means. */
+  issuer: text('issuer').notNull(),
+  subject: text('subject').notNull(),
+  joinedAt: number('joined_at').notNull()
+})
+
+/** Links with which somebody who has forgotten the password sets a new one. */
+export const passwordResets = table('password_resets', {
+  /** Whoever reads the table has no link. */
+  hash: text('token_hash').notNull(),
+  accountId: number('account_id').notNull(),
+  createdAt: number('created_at').notNull(),
+  expiresAt: number('expires_at').notNull(),
+  /** When it was used, or a new password was set in another way. */
+  closedAt: number('closed_at')
+})
+
+export type MailKind = 'reset' | 'password' | 'email' | 'formerEmail'
+
+/** Mails that are still to be sent. None has a link in it: that is made when it is sent. */
+export const mails = table('mails', {
+  /** Of which its Message-ID is made. */
+  id: text('id').notNull(),
+  /** Whom it is for. 0: nobody, and so it is not sent. */
+  accountId: number('account_id').notNull(),
+  kind: text('kind').$type<MailKind>().notNull(),
+  language: text('language').$type<Language>().notNull(),
+  /** Null: where the account's mail goes when it is sent. */
+  address: text('address'),
+  queuedAt: number('queued_at').notNull(),
+  /** It is sent then. The server that does so puts this off first, for longer than it takes. */
+  dueAt: number('due_at').notNull(),
+  tries: number('tries').notNull()
+})
+
 export const migrations = table('schema_migrations', {
   version: number('version').notNull(),
   name: text('name').notNull(),
@@ -237,6 +310,8 @@ export const migrations = table('schema_migrations', {
 /** What this application makes beside the guide's tables. */
 export const ownTables: readonly PgTable[] = [
   lists,
+  members,
+  invitations,
   changes,
   remembered,
   shopOrders,
@@ -246,6 +321,9 @@ export const ownTables: readonly PgTable[] = [
   servers,
   fileFolders,
   tokens,
+  openIdLogins,
+  passwordResets,
+  mails,
   migrations
 ]
 
@@ -265,6 +343,14 @@ export interface Belonging {
 /** What each account has. Whoever adds a table says here what of it goes into a copy of somebody's data, and with the account. */
 export const ofAccount: readonly Belonging[] = [
   { name: 'lists', table: lists, of: lists.ownerId, key: lists.id, hidden: ['ownerId'] },
+  {
+    name: 'memberships',
+    table: members,
+    of: members.accountId,
+    key: members.listId,
+    hidden: ['accountId'],
+    opens: true
+  },
   { name: 'items', table: items, of: items.accountId, key: items.id, hidden: ['accountId'] },
   {
     name: 'remembered',
@@ -296,15 +382,40 @@ export const ofAccount: readonly Belonging[] = [
     key: tokens.id,
     hidden: ['accountId', 'hash', 'forgetAt'],
     opens: true
-  }
+  },
+  {
+    name: 'openIdLogins',
+    table: openIdLogins,
+    of: openIdLogins.accountId,
+    key: openIdLogins.id,
+    hidden: ['accountId', 'id'],
+    opens: true
+  },
+  {
+    name: 'passwordResets',
+    table: passwordResets,
+    of: passwordResets.accountId,
+    key: passwordResets.hash,
+    hidden: ['accountId', 'hash'],
+    opens: true
+  },
+  { name: 'mails', table: mails, of: mails.accountId, key: mails.id, hidden: ['accountId', 'id'], opens: true }
 ]
 
 /** What each list has. */
 export const ofList: readonly Belonging[] = [
+  { name: 'members', table: members, of: members.listId, key: members.accountId, hidden: [] },
+  {
+    name: 'invitations',
+    table: invitations,
+    of: invitations.listId,
+    key: invitations.id,
+    hidden: ['id', 'hash']
+  },
   { name: 'changes', table: changes, of: changes.listId, key: changes.version, hidden: ['accountId', 'key', 'digest'] }
 ]
 
-/** Rows that an account left on lists that are not its own. */
+/** Rows that an account left on lists that are gone, or not its own. */
 export const traces: readonly Belonging[] = [
   { name: 'changes', table: changes, of: changes.accountId, key: changes.key, hidden: [] }
 ]

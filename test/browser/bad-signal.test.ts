@@ -2,14 +2,17 @@ import assert from 'node:assert/strict'
 import { describe, type TestContext, test } from 'node:test'
 import { tcpProxy } from '../helper.ts'
 import {
-  addButton,
   addItem,
   browserSite,
+  lineOf,
   openList,
-  readForm,
-  removeButton,
+  quickButton,
+  quickField,
+  removeItem,
   say,
+  seeKeepingLogin,
   seeList,
+  seeSent,
   sendLogin,
   suiteOptions
 } from './browser.ts'
@@ -23,11 +26,14 @@ describe('the list with a bad signal', suiteOptions, () => {
     const { page, client } = await openList(t, site, { baseURL: way.url, losesConnections: true })
     way.isLosing = true
     await addItem(page, milk)
-    await page.getByText(say('list.js.retrying')).waitFor()
-    assert.deepEqual(await readForm(page), milk)
+    await page
+      .locator('outbox-state')
+      .getByText(say('list.js.unsentCount', { count: 1 }))
+      .waitFor()
+    assert.equal(await quickField(page).inputValue(), '')
     way.isLosing = false
+    await seeSent(page, 1)
     await seeList(page, ['6 Leite Mercado'])
-    assert.deepEqual(await readForm(page), { type: '', quantity: '1', shop: '' })
     assert.ok(way.posts > 1)
     assert.equal(way.keys.size, 1)
     assert.equal((await client.items()).length, 1)
@@ -55,31 +61,34 @@ describe('the list with a bad signal', suiteOptions, () => {
     })
     await proxy.cut()
     await addItem(page, milk)
-    await removeButton(page, 'Sal').click()
-    await page.getByText(say('list.js.retrying')).waitFor()
+    await removeItem(page, 'Sal')
     await page.locator('#items .going', { hasText: 'Sal' }).waitFor()
-    assert.deepEqual(await readForm(page), milk)
+    await page.locator('#items .unsent', { hasText: 'Leite' }).waitFor()
+    await page
+      .locator('outbox-state')
+      .getByText(say('list.js.unsentCount', { count: 2 }))
+      .waitFor()
     await proxy.restore()
+    await seeSent(page, 2)
     await seeList(page, ['6 Leite Mercado'])
     await page.reload()
     await seeList(page, ['6 Leite Mercado'])
   })
 
-  test('a deletion whose answers all got lost is not called a failure: the list is asked', async t => {
+  test('a deletion whose answers got lost is done once, and shown as done when there is one', async t => {
+    let isLosing = true
     const { port } = await tcpProxy(t, site.server.port, chunk =>
-      chunk.toString().startsWith('POST /carrinho/apagar') ? 'lose' : undefined
+      isLosing && chunk.toString().startsWith('POST /carrinho/apagar') ? 'lose' : undefined
     )
     const { page, client } = await openList(t, site, {
       items: [{ tipo: 'Sal' }, { tipo: 'Pão' }],
       baseURL: `http://127.0.0.1:${port}`,
       losesConnections: true
     })
-    await page.clock.install()
-    await removeButton(page, 'Sal').click()
+    await removeItem(page, 'Sal')
     await page.getByText(say('list.js.waiting', { type: 'Sal' })).waitFor()
-    const given = page.getByText(say('list.js.unknown', { type: 'Sal' }))
-    for (let step = 0; step < 60 && !(await given.isVisible()); step += 1) await page.clock.runFor(3_000)
-    await given.waitFor()
+    isLosing = false
+    await seeSent(page, 1)
     await page.locator('#items', { hasNotText: 'Sal' }).waitFor()
     assert.deepEqual(
       (await client.items()).map(({ tipo }) => tipo),
@@ -96,23 +105,17 @@ describe('the list with a bad signal', suiteOptions, () => {
       return route.fulfill({ status: answers === 1 ? 503 : 500, body: 'an answer of the balancer alone' })
     })
     await addItem(page, milk)
-    await page.getByText(say('list.js.retrying')).waitFor()
     await seeList(page, ['6 Leite Mercado'])
     assert.equal(answers, 3)
   })
 
-  test('after an expired form, what was typed is sent with the next press', async t => {
+  test('after an expired form, what was typed is sent again under a new token by itself', async t => {
     const { page } = await openList(t, site)
     await page.context().clearCookies({ name: 'carrinho_csrf' })
     await addItem(page, milk)
-    await page.locator('#add').getByText(say('csrf.expired.text')).waitFor()
-    assert.deepEqual(await readForm(page), milk)
-    await addButton(page).click()
     await seeList(page, ['6 Leite Mercado'])
-
     await page.context().clearCookies({ name: 'carrinho_csrf' })
-    // Where nothing was typed, it is sent again under a new token by itself.
-    await removeButton(page, 'Leite').click()
+    await removeItem(page, 'Leite')
     await seeList(page, [])
   })
 
@@ -121,7 +124,7 @@ describe('the list with a bad signal', suiteOptions, () => {
     await page.context().clearCookies({ name: 'carrinho_csrf' })
     await addItem(page, milk)
     await page.getByRole('heading', { name: say('csrf.expired.title') }).waitFor()
-    assert.deepEqual(await readForm(page), milk)
+    assert.equal(await quickField(page).inputValue(), lineOf(milk))
     await page.getByRole('button', { name: say('resend.submit') }).click()
     await seeList(page, ['6 Leite Mercado'])
   })
@@ -129,15 +132,18 @@ describe('the list with a bad signal', suiteOptions, () => {
   for (const javaScriptEnabled of [true, false]) {
     const browser = javaScriptEnabled ? '' : ' without scripts'
 
-    test(`signed out meanwhile${browser}, what was typed is there after signing in`, async t => {
+    test(`signed out meanwhile${browser}, what was typed is not lost`, async t => {
       const { page, client } = await openList(t, site, { javaScriptEnabled })
       await client.logout()
       await addItem(page, milk)
-      await page.waitForURL('**/login?next=*')
+      if (javaScriptEnabled) await seeKeepingLogin(page)
+      else await page.waitForURL('**/login?next=*')
       await sendLogin(page, client.account)
-      await page.waitForURL('**/carrinho/?*')
-      assert.deepEqual(await readForm(page), milk)
-      await addButton(page).click()
+      if (!javaScriptEnabled) {
+        await page.waitForURL('**/carrinho/?*')
+        assert.equal(await quickField(page).inputValue(), lineOf(milk))
+        await quickButton(page).click()
+      }
       await seeList(page, ['6 Leite Mercado'])
       assert.equal(new URL(page.url()).search, '')
     })
@@ -155,17 +161,19 @@ describe('the list with a bad signal', suiteOptions, () => {
 
     test(`a page that the browser kept${browser} does not drop another item sent under its used key`, async t => {
       const { page } = await openList(t, site, { javaScriptEnabled })
-      const usedKey = await page.locator('#add [name=operation]').inputValue()
+      const usedKey = await page.locator('#quick [name=operation]').inputValue()
       await addItem(page, milk)
       await seeList(page, ['6 Leite Mercado'])
       await page
-        .locator('#add [name=operation], #items [name=operation]')
+        .locator('#quick [name=operation], #items [name=operation]')
         .evaluateAll((inputs, key) => inputs.map(input => Object.assign(input, { value: key })).length, usedKey)
       const bread = { type: 'Pão', quantity: '1', shop: 'Padaria' }
       await addItem(page, bread)
-      await page.getByText(say('operation.reused')).waitFor()
-      assert.deepEqual(await readForm(page), bread)
-      await addButton(page).click()
+      if (!javaScriptEnabled) {
+        await page.getByText(say('operation.reused')).waitFor()
+        assert.equal(await quickField(page).inputValue(), lineOf(bread))
+        await quickButton(page).click()
+      }
       await seeList(page, ['6 Leite Mercado', '1 Pão Padaria'])
     })
   }

@@ -6,6 +6,7 @@ import { translator } from '../../src/i18n/index.ts'
 import {
   type Account,
   type Client,
+  type Env,
   eventually,
   type Item,
   type Site,
@@ -46,8 +47,8 @@ interface BrowserSite extends Site {
 }
 
 /** In the body of a `describe`: one server and one browser for all of its tests, there once they run. */
-export function browserSite(): BrowserSite {
-  const site = sharedSite('sqlite', {}, startServer) as BrowserSite
+export function browserSite(env: Env = {}): BrowserSite {
+  const site = sharedSite('sqlite', env, startServer) as BrowserSite
   before(async () => {
     site.browser = await launchChromium()
   })
@@ -60,6 +61,10 @@ interface OpenOptions extends BrowserContextOptions {
   as?: Client
   /** The way to the server is cut in this test, and the browser may say so. */
   losesConnections?: boolean
+  /** Something on the way cuts the stream that tells of what others do. */
+  isDeaf?: boolean
+  /** Another site that the test leads to. */
+  visits?: string
 }
 
 /**
@@ -69,11 +74,15 @@ interface OpenOptions extends BrowserContextOptions {
 export async function openPage(
   t: TestContext,
   site: { browser: Browser; server: { url: string } },
-  { as: client, losesConnections = false, ...options }: OpenOptions = {}
+  { as: client, isDeaf = false, losesConnections = isDeaf, visits, ...options }: OpenOptions = {}
 ): Promise<Page> {
   const baseURL = options.baseURL ?? site.server.url
-  const context = await site.browser.newContext({ locale: 'pt-PT', reducedMotion: 'reduce', ...options, baseURL })
+  const context = await site.browser.newContext({
+    ...{ locale: 'pt-PT', reducedMotion: 'reduce', serviceWorkers: 'block' },
+    ...{ ...options, baseURL }
+  })
   context.setDefaultTimeout(withinMs.answer)
+  if (isDeaf) await context.route('**/eventos', route => route.abort())
   if (client) await context.addCookies([...client.cookies].map(([name, value]) => ({ name, value, url: baseURL })))
 
   const problems: string[] = []
@@ -83,15 +92,18 @@ export async function openPage(
     if (/^Failed to load resource: the server responded with a status of [45]\d\d/.test(message.text())) return
     // Another program on this machine added or removed a network: the browser drops its connections, and the page asks again.
     if (/^Failed to load resource: net::ERR_NETWORK_CHANGED/.test(message.text())) return
+    // Said by Playwright.
+    if (message.text() === 'Service Worker registration blocked by Playwright') return
     if (losesConnections && /^Failed to load resource: net::/.test(message.text())) return
     problems.push(`console: ${message.text()}`)
   })
   context.on('weberror', error => problems.push(`script: ${error.error()}`))
   context.on('request', request => {
-    if (!request.url().startsWith(`${baseURL}/`)) problems.push(`asked another host: ${request.url()}`)
+    const isKnown = [baseURL, visits].some(site => request.url().startsWith(`${site}/`))
+    if (!isKnown) problems.push(`asked another host: ${request.url()}`)
   })
   context.on('response', response => {
-    if (response.status() >= 400 && !['document', 'fetch'].includes(response.request().resourceType())) {
+    if (response.status() >= 400 && !['document', 'fetch', 'eventsource'].includes(response.request().resourceType())) {
       problems.push(`${response.status()}: ${response.url()}`)
     }
   })
@@ -126,37 +138,62 @@ interface TypedItem {
 export const quickField = (page: Page) => page.getByLabel(say('quick.label'), { exact: true })
 export const quickButton = (page: Page) => page.locator('#quick .send')
 
-export const typeField = (page: Page) => page.getByLabel(say('label.type'), { exact: true })
+const typeField = (page: Page) => page.getByLabel(say('label.type'), { exact: true })
 export const quantityField = (page: Page) => page.getByLabel(say('label.quantity'), { exact: true })
-export const shopField = (page: Page) => page.getByLabel(say('label.shop'), { exact: true })
-export const addButton = (page: Page) => page.locator('#add .send')
+const shopField = (page: Page) => page.getByLabel(say('label.shop'), { exact: true })
+export const addButton = (page: Page) => page.locator('#add button:not(.step)')
 /** The box that an item is ticked off with. */
-export const tickBox = (page: Page, type: string) => page.getByRole('checkbox', { name: type, exact: true })
-export const removeButton = (page: Page, type: string) =>
-  page.getByRole('button', { name: `${say('list.remove')} ${type}`, exact: true })
+export const tickBox = (page: Page, type: string) => page.getByRole('checkbox', { name: withAmount(type) })
+/** The quantity of an item, which leads to all that can be done with it beside ticking. */
+export const amountButton = (page: Page, type: string) =>
+  page.getByRole('button', { name: withAmount(`${say('list.edit')} ${type}`) })
 
-export async function openFields(page: Page): Promise<void> {
-  if ((await page.locator('details.fields:not([open])').count()) > 0)
-    await page.locator('details.fields summary').click()
+const withAmount = (name: string): RegExp =>
+  new RegExp(`^${name.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&').replace(/\s+/g, '\\s+')}(, [\\d.,]+( .*)?)?$`)
+
+/** Without scripts on the item's own page, which also opens for who taps before the scripts have run. */
+export async function pressInPanel(page: Page, type: string, text: 'list.less' | 'list.more' | 'list.remove') {
+  await page.waitForLoadState()
+  if ((await page.getByRole('group', { name: type, exact: true }).count()) === 0) await amountButton(page, type).click()
+  await page
+    .locator('.panel')
+    .getByRole('button', { name: say(text), exact: true })
+    .click()
 }
 
-export async function fillItem(page: Page, { type, quantity = '1', shop }: TypedItem): Promise<void> {
+export const removeItem = (page: Page, type: string): Promise<void> => pressInPanel(page, type, 'list.remove')
+
+/** The page with a field for each thing. */
+export async function openFields(page: Page): Promise<void> {
+  if ((await page.locator('#add').count()) === 0) await page.goto('/carrinho/novo')
+}
+
+async function fillItem(page: Page, { type, quantity = '1', shop }: TypedItem): Promise<void> {
   await openFields(page)
   await typeField(page).fill(type)
   await quantityField(page).fill(quantity)
   await shopField(page).fill(shop)
 }
 
-/** What stands in the add form, or in the form that offers to send it again. */
+/** What stands in the fields. */
 export const readForm = async (page: Page): Promise<TypedItem> => ({
   type: await typeField(page).inputValue(),
   quantity: await quantityField(page).inputValue(),
   shop: await shopField(page).inputValue()
 })
 
-export async function addItem(page: Page, item: TypedItem): Promise<void> {
+/** Adds it with a field for each thing. */
+export async function addInFields(page: Page, item: TypedItem): Promise<void> {
   await fillItem(page, item)
   await addButton(page).click()
+}
+
+/** As one writes it in the list's own field. */
+export const lineOf = ({ type, quantity = '1', shop }: TypedItem): string => `${quantity} ${type} @${shop}`
+
+export async function addItem(page: Page, item: TypedItem): Promise<void> {
+  await quickField(page).fill(lineOf(item))
+  await quickButton(page).click()
 }
 
 /** The list as it is read, shop by shop, what is ticked last: `2 Leite Mercado`, `✓ Pão 1 · Padaria`. */
@@ -164,23 +201,42 @@ const readList = async (page: Page): Promise<string[]> => {
   const rows = await page.locator('#items li:not(.gone)').evaluateAll(all =>
     all.map(row => ({
       isDone: row.closest('.done') !== null,
-      cells: ['.n', '.i', '.m', '.s'].map(cell => row.querySelector(cell)?.textContent ?? ''),
+      cells: ['[name="artigo"]', '.i', '.m'].map(cell => row.querySelector(cell)?.textContent ?? ''),
       shop: row.closest('section')?.querySelector('h2')?.textContent ?? ''
     }))
   )
-  return rows.map(({ isDone, cells: [count, name, note, rest], shop }) =>
-    isDone ? `✓ ${name} ${rest}` : [count, name, note, shop].filter(Boolean).join(' ')
-  )
+  return rows.map(({ isDone, cells: [shown, name, below], shop }) => {
+    const amount = shown === '…' ? '1' : shown
+    return isDone
+      ? `✓ ${name} ${[amount, below].filter(Boolean).join(' · ')}`
+      : [amount, name, below, shop].filter(Boolean).join(' ')
+  })
 }
 
 /** Waits for exactly these rows; those of one shop the newest first. */
 export const seeList = (page: Page, rows: string[]): Promise<void> =>
   eventually(async () => assert.deepEqual(await readList(page), rows))
 
+/** As the page does it after a change. */
+export const refreshList = (page: Page): Promise<void> =>
+  page.locator('item-list').evaluate(list => (list as unknown as { refresh(): Promise<void> }).refresh())
+
 export const seeFocus = (element: Locator): Promise<void> =>
   eventually(async () =>
     assert.ok(await element.evaluate(node => node === node.ownerDocument.activeElement), `no focus on ${element}`)
   )
+
+/** All that a screen reader is told in this place from now on: the next news replaces what it says. */
+export async function noteSaid(page: Page, place: string): Promise<() => Promise<string>> {
+  const said = await page.locator(place).evaluateHandle(element => {
+    const texts: string[] = []
+    const note = () => texts.push(element.textContent ?? '')
+    const observer = new element.ownerDocument.defaultView.MutationObserver(note)
+    observer.observe(element, { childList: true, characterData: true, subtree: true })
+    return texts
+  })
+  return async () => (await said.jsonValue()).join('\n')
+}
 
 /** A mark that only a reload or another page takes away. */
 export const markWindow = (page: Page) => page.evaluate(() => Object.assign(globalThis, { isMarked: true }))
@@ -191,7 +247,7 @@ export async function sendSignup(page: Page, { name, email, password }: Account)
   await page.getByLabel(say('label.name')).fill(name)
   await page.getByLabel(say('label.email')).fill(email)
   await page.getByLabel(say('label.password')).fill(password)
-  await page.getByRole('button', { name: say('signup.submit') }).click()
+  await page.getByRole('button', { name: say('signup.title') }).click()
 }
 
 export async function signUp(page: Page, account: Account): Promise<void> {
@@ -210,7 +266,7 @@ export async function sendLogin(page: Page, { email, password }: Credentials): P
   await page.getByLabel(say('label.password')).fill(password)
   await page
     .locator('main')
-    .getByRole('button', { name: say('login.submit') })
+    .getByRole('button', { name: say('nav.login') })
     .click()
 }
 
@@ -219,11 +275,10 @@ export async function logIn(page: Page, credentials: Credentials): Promise<void>
   await sendLogin(page, credentials)
 }
 
-export const pressLogOut = (page: Page): Promise<void> =>
-  page
-    .getByRole('navigation')
-    .getByRole('button', { name: say('nav.logout') })
-    .click()
+export async function pressLogOut(page: Page): Promise<void> {
+  await page.goto('/conta')
+  await page.getByRole('button', { name: say('account.logout') }).click()
+}
 
 export async function logOut(page: Page): Promise<void> {
   await pressLogOut(page)
@@ -232,18 +287,21 @@ export async function logOut(page: Page): Promise<void> {
 
 /** What axe finds, one line each; `colours` looks at nothing but them, which is all that is other in the dark. */
 export async function axeFindings(page: Page, what: 'everything' | 'colours' = 'everything'): Promise<string[]> {
+  await page.waitForLoadState()
   // Colours that are on their way are nobody's choice.
   await page.evaluate(`Promise.all(document.getAnimations()
     .filter(({ effect }) => effect.getComputedTiming().endTime < Infinity)
     .map(({ finished }) => finished.catch(() => undefined))).then(() => undefined)`)
-  const axe = new AxeBuilder({ page }).setLegacyMode()
+  // What is right is not described, which takes a third of the time.
+  const axe = new AxeBuilder({ page }).setLegacyMode().options({ resultTypes: ['violations'] })
   const { violations } = await (what === 'colours' ? axe.withTags('cat.color') : axe).analyze()
   return violations.flatMap(({ id, nodes }) => nodes.map(node => `${id}: ${node.html} ${node.failureSummary ?? ''}`))
 }
 
 /** Buttons, fields and links that a thumb would miss. Links inside of a sentence are text, as WCAG 2.5.8 has it. */
-export const smallTargets = (page: Page): Promise<string[]> =>
-  page.locator('a, button, select, input:not([type=hidden])').evaluateAll(elements =>
+export async function smallTargets(page: Page): Promise<string[]> {
+  await page.waitForLoadState()
+  return page.locator('a, button, select, input:not([type=hidden])').evaluateAll(elements =>
     elements
       .filter(element => element.checkVisibility({ visibilityProperty: true }))
       .filter(element => !element.matches('.skip, li a, p a:not(:only-child)'))
@@ -251,17 +309,96 @@ export const smallTargets = (page: Page): Promise<string[]> =>
       .filter(({ box }) => box.width < 44 || box.height < 44)
       .map(({ element, box }) => `${Math.round(box.width)} × ${Math.round(box.height)}: ${element.outerHTML}`)
   )
+}
 
-/** What sticks out of the window, or makes it scroll sideways. */
-export const outgrownElements = (page: Page): Promise<string[]> =>
-  page.locator('html').evaluate(root => {
+/** What sticks out of the window: on the left, where nobody can scroll to, or so that it scrolls sideways. */
+export async function outgrownElements(page: Page): Promise<string[]> {
+  await page.waitForLoadState()
+  return page.locator('html').evaluate(root => {
     const window = root.ownerDocument.defaultView
-    if (root.scrollWidth <= window.innerWidth) return []
-    const wide = [...root.querySelectorAll('*')].filter(
-      element => element.getBoundingClientRect().right > window.innerWidth
+    const all = [...root.querySelectorAll('body *')].filter(element =>
+      element.checkVisibility({ visibilityProperty: true })
     )
-    return [`scrolls to ${root.scrollWidth}`, ...wide.map(element => element.outerHTML.slice(0, 80))]
+    const boxes = all.map(element => ({ element, box: element.getBoundingClientRect() }))
+    const isWide = root.scrollWidth > window.innerWidth
+    const out = boxes.filter(({ box }) => (box.left < -1 && box.width > 1) || (isWide && box.right > window.innerWidth))
+    return [
+      ...(isWide ? [`scrolls to ${root.scrollWidth}`] : []),
+      ...out.map(
+        ({ element, box }) => `${Math.round(box.left)} to ${Math.round(box.right)}: ${element.outerHTML.slice(0, 80)}`
+      )
+    ]
   })
+}
+
+/** What a tap in the middle of these elements would hit in their place. Those that are out of the window are left out. */
+export const coveredElements = (page: Page, selector: string): Promise<string[]> =>
+  page.locator(selector).evaluateAll(elements =>
+    elements.flatMap(element => {
+      const { innerWidth, innerHeight } = element.ownerDocument.defaultView
+      const { left, top, width, height } = element.getBoundingClientRect()
+      const [x, y] = [left + width / 2, top + height / 2]
+      if (!element.checkVisibility() || x < 0 || y < 0 || x >= innerWidth || y >= innerHeight) return []
+      const hit = element.ownerDocument.elementFromPoint(x, y)
+      return element.contains(hit) ? [] : [`${element.outerHTML.slice(0, 80)} is under ${hit?.outerHTML.slice(0, 80)}`]
+    })
+  )
+
+/** The size of text that somebody chose in the browser, in per cent. It counts for the widths in the styles, too. */
+export async function setTextSize(page: Page, percent: number): Promise<void> {
+  const devtools = await page.context().newCDPSession(page)
+  const size = Math.round((16 * percent) / 100)
+  await devtools.send('Page.setFontSizes', { fontSizes: { standard: size, fixed: size } })
+}
+
+/** Waits until the page tells how what had waited ended. */
+export const seeSent = (page: Page, sent: number, saved = sent): Promise<void> =>
+  page.locator('outbox-state').getByText(say('list.js.sent', { sent, saved })).waitFor()
+
+/** Waits until nothing is left in the browser that a server has not answered. */
+export const seeNothingWaits = (page: Page, withinMs?: number): Promise<void> =>
+  eventually(
+    async () => {
+      const count = await page.evaluate(`(async () => {
+      // To open what is not there would make it.
+      if (!(await indexedDB.databases()).some(({ name }) => name === 'carrinho')) return 0
+      const ask = request => new Promise((resolve, reject) => {
+        request.onsuccess = () => resolve(request.result)
+        request.onerror = () => reject(request.error)
+      })
+      const database = await ask(indexedDB.open('carrinho'))
+      const entries = await ask(database.transaction('entries').objectStore('entries').getAll())
+      database.close()
+      // Those that were refused are told until somebody has read it.
+      return entries.filter(({ refusal }) => refusal === undefined).length
+    })()`)
+      assert.equal(count, 0)
+    },
+    withinMs === undefined ? {} : { withinMs }
+  )
+
+/** As `5 Leite`, `✓ 5 Pão`, in the database. */
+export const seeSaved = (client: Client, expected: string[]) =>
+  eventually(async () => {
+    const rows = (await client.items()) as unknown as { tipo: string; quantidade: number; done: boolean }[]
+    assert.deepEqual(
+      rows.map(({ tipo, quantidade, done }) => `${done ? '✓ ' : ''}${quantidade} ${tipo}`).sort(),
+      [...expected].sort()
+    )
+  })
+
+/** Waits until something is suggested to who writes this: it is learned soon after a change. */
+export const seeSuggested = (client: Client, text: string) =>
+  eventually(async () => {
+    const { suggestions } = (await client.getJson(`/sugestoes?q=${text}`)).json() as { suggestions: unknown[] }
+    assert.equal(suggestions.length, 1)
+  })
+
+/** As when the browser is opened again, without cookies: no page is left that would find out, and go to the login by itself. */
+export async function forgetSession(page: Page): Promise<void> {
+  await page.goto('about:blank')
+  await page.context().clearCookies()
+}
 
 /** Waits for the login that says that something is kept. */
 export async function seeKeepingLogin(page: Page): Promise<void> {

@@ -12,7 +12,17 @@ import {
   tcpProxy,
   webBalancer
 } from '../helper.ts'
-import { axeFindings, browserSite, openPage, outgrownElements, say, smallTargets, suiteOptions } from './browser.ts'
+import {
+  axeFindings,
+  browserSite,
+  noteSaid,
+  openPage,
+  outgrownElements,
+  say,
+  setTextSize,
+  smallTargets,
+  suiteOptions
+} from './browser.ts'
 
 const verdict = (page: Page) => page.locator('#ledger .verdict')
 const figure = async (page: Page, name: string) => Number(await page.locator(`[data-figure="${name}"]`).textContent())
@@ -39,17 +49,6 @@ const seeGood = (page: Page, acknowledged: number): Promise<void> =>
     { everyMs: 300 }
   )
 
-/** All that a screen reader is told from now on: on a busy machine a gap between two answers may be the latest news. */
-async function noteAnnouncements(page: Page): Promise<() => Promise<string>> {
-  const said = await page.evaluateHandle<string[]>(`(() => {
-    const place = document.getElementById('announce')
-    const texts = []
-    new MutationObserver(() => texts.push(place.textContent)).observe(place, { childList: true, characterData: true, subtree: true })
-    return texts
-  })()`)
-  return async () => (await said.jsonValue()).join('\n')
-}
-
 async function openCluster(t: TestContext, site: Parameters<typeof openPage>[1], options = {}): Promise<Page> {
   const page = await openPage(t, site, options)
   await page.goto('/cluster')
@@ -64,23 +63,31 @@ describe('the page for demonstrations', suiteOptions, () => {
     await page.locator('#path').getByText(site.server.name).waitFor()
     await page.getByText(say('cluster.noScript')).waitFor()
     assert.ok(!(await writeButton(page).isVisible()))
-    await page.getByRole('link', { name: say('cluster.again') }).click()
+    await page.getByRole('link', { name: say('server.again') }).click()
     await page.locator('#path').getByText(site.server.name).waitFor()
   })
 
   test('says that there is no balancer where none named itself, can be paused, and starts over', async t => {
-    const page = await openCluster(t, site)
+    const page = await openPage(t, site)
+    await page.clock.install()
+    await page.goto('/cluster')
     await page.getByText(say('cluster.js.direct')).waitFor()
     await page.getByRole('button', { name: say('cluster.js.pause') }).click()
     await page.locator('#pulse').getByText(say('cluster.js.paused')).waitFor()
     const before = await marks(page)
-    await page.waitForTimeout(600)
+    await page.clock.runFor(60_000)
     assert.equal(await marks(page), before)
     await page.getByRole('button', { name: say('cluster.restart') }).click()
     assert.equal(await marks(page), '')
     await page.getByRole('button', { name: say('cluster.js.resume') }).click()
     await eventually(async () => assert.match(await marks(page), /AA/))
-    assert.equal(await page.locator('#events li').count(), 0, 'a pause is no gap')
+    // A busy machine may answer late, but not by the minute that was paused.
+    const faults = await page.locator('#events .what').allTextContents()
+    const lengths = faults.map(text => Number(text.replace(/ms.*/, '').replace(/\D/g, '')))
+    assert.ok(
+      lengths.every(ms => ms < 60_000),
+      `a pause is no gap: ${faults.join('; ')}`
+    )
   })
 
   test('does not write on a list that is somebody’s', async t => {
@@ -171,6 +178,29 @@ describe('the page for demonstrations', suiteOptions, () => {
     await page.emulateMedia({ colorScheme: 'dark' })
     assert.deepEqual(await axeFindings(page, 'colours'), [])
   })
+
+  test('draws what each answered as a bar within its line', async t => {
+    const page = await openCluster(t, site)
+    const share = page.locator('#shares .share').first()
+    await share.getByText('%').waitFor()
+    const [bar, percent] = await share
+      .locator('span')
+      .evaluateAll(spans => spans.map(span => span.getBoundingClientRect().height))
+    assert.ok(bar && percent && bar < percent, `${bar} pixels high beside ${percent}`)
+  })
+
+  test('has room for the length of a silence wherever in the strip it ends, also in large letters', async t => {
+    const page = await openCluster(t, site)
+    await page.setViewportSize({ width: 360, height: 844 })
+    await setTextSize(page, 200)
+    const text = say('cluster.js.gapMark', { ms: '12 345' })
+    await page.locator('#strip').evaluate((strip, text) => {
+      strip.clear()
+      for (let taken = 0; taken < 40; taken++) strip.label(strip.take(), text)
+    }, text)
+    assert.ok((await page.locator('#strip .label').count()) >= 40)
+    assert.deepEqual(await outgrownElements(page), [])
+  })
 })
 
 describe('a demonstration', { ...suiteOptions, skip: suiteOptions.skip || (skipWithoutHaproxy() ?? false) }, () => {
@@ -234,7 +264,7 @@ describe('a demonstration', { ...suiteOptions, skip: suiteOptions.skip || (skipW
       "select id_compras as id, tipo from compras where tipo like 'Prova %' order by id_compras desc limit 1"
     )
     assert.ok(row)
-    const announced = await noteAnnouncements(page)
+    const announced = await noteSaid(page, '#announce')
     await site.database.query('delete from compras where id_compras = ?', [row.id])
     await page.locator('#check').click()
     await page.locator('.verdict[data-verdict="bad"]').waitFor()

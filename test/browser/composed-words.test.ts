@@ -16,16 +16,16 @@ describe('a word that is being composed', suiteOptions, () => {
 
     await quickField(page).fill('牛乳')
     await pressComposing('Enter')
+    assert.equal(await quickField(page).inputValue(), '牛乳')
+    assert.deepEqual(sent, [])
+    await quickField(page).press('Enter')
+    await seeList(page, ['1 牛乳 Em qualquer loja'])
+
     await openFields(page)
     await quantityField(page).focus()
     await pressComposing('ArrowUp')
     assert.equal(await quantityField(page).inputValue(), '1')
-    assert.equal(await quickField(page).inputValue(), '牛乳')
-    assert.deepEqual(sent, [])
-
     await quantityField(page).press('ArrowUp')
     assert.equal(await quantityField(page).inputValue(), '2')
-    await quickField(page).press('Enter')
-    await seeList(page, ['1 牛乳 Em qualquer loja'])
   })
 })

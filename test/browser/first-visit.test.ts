@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Page } from 'playwright-core'
-import { signedIn } from '../helper.ts'
+import { eventually, signedIn } from '../helper.ts'
 import {
   browserSite,
   isMarked,
@@ -33,8 +33,6 @@ async function visit(page: Page): Promise<{ bytes: number; files: string[] }> {
   })
   await devtools.send('Network.enable')
   await page.goto('/carrinho/', { waitUntil: 'networkidle' })
-  // It is asked for after the page, which on a busy machine may be after the network was idle.
-  await page.waitForFunction(`performance.getEntriesByType('resource').some(({ name }) => ${MORPH}.test(name))`)
   await devtools.detach()
   return { bytes, files }
 }
@@ -51,7 +49,7 @@ describe('a first visit', suiteOptions, () => {
       assert.ok(bytes > 2_000 && bytes < MOST_BYTES, `${n}: ${bytes} bytes`)
     const [first = [], second] = visits.map(({ files }) => files.filter(file => file.includes('/static/')))
     assert.equal(first.filter(file => STYLES.test(file)).length, 1, 'once, though it is named twice')
-    assert.ok(first.some(file => MORPH.test(file)))
+    assert.ok(!first.some(file => MORPH.test(file)), 'fetched before anything was done')
     assert.deepEqual(second, [])
   })
 
@@ -62,14 +60,17 @@ describe('a first visit', suiteOptions, () => {
     for (const file of [STYLES, MORPH, HINTS]) await page.route(file, route => route.abort())
     await page.goto('/carrinho/')
     await markWindow(page)
-    await client.addItem({ tipo: 'Sal' })
+    // Ticked first: a tap on a row that has just moved does nothing.
     await tickBox(page, 'Leite').check()
+    await client.addItem({ tipo: 'Sal' })
     await page.locator('item-list .done').getByText('Leite').waitFor()
     await tickBox(page, 'Sal').waitFor()
     await quickField(page).fill('2 kg laranjas')
     await quickButton(page).click()
     await tickBox(page, 'laranjas').waitFor()
     assert.ok(await isMarked(page), 'the page was reloaded')
-    assert.deepEqual((await client.items()).map(({ tipo }) => tipo).sort(), ['Leite', 'Sal', 'laranjas'])
+    await eventually(async () =>
+      assert.deepEqual((await client.items()).map(({ tipo }) => tipo).sort(), ['Leite', 'Sal', 'laranjas'])
+    )
   })
 })

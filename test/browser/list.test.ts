@@ -4,9 +4,11 @@ import type { Locator } from 'playwright-core'
 import { eventually, newAccount } from '../helper.ts'
 import {
   addButton,
+  addInFields,
   addItem,
+  amountButton,
   browserSite,
-  fillItem,
+  coveredElements,
   isMarked,
   logIn,
   logOut,
@@ -18,15 +20,16 @@ import {
   quantityField,
   quickButton,
   quickField,
-  removeButton,
+  readForm,
+  refreshList,
+  removeItem,
   say,
   seeFocus,
   seeList,
-  shopField,
+  setTextSize,
   signUp,
   suiteOptions,
-  tickBox,
-  typeField
+  tickBox
 } from './browser.ts'
 
 type Box = Record<'left' | 'right' | 'top' | 'bottom' | 'width' | 'height', number>
@@ -47,8 +50,8 @@ describe('the list in a browser', suiteOptions, () => {
     await seeList(page, ['6 Leite Mercado'])
     await addItem(page, { type: 'Pão', shop: 'Padaria' })
     await seeList(page, ['6 Leite Mercado', '1 Pão Padaria'])
-    await page.getByText(say('flash.added', { type: 'Pão' })).waitFor()
-    await removeButton(page, 'Pão').click()
+    await page.locator('toast-region').getByText('Pão').waitFor()
+    await removeItem(page, 'Pão')
     await seeList(page, ['6 Leite Mercado'])
     await page.getByText(say('list.js.removed', { type: 'Pão' })).waitFor()
     assert.ok(await isMarked(page), 'the page was reloaded')
@@ -66,41 +69,44 @@ describe('the list in a browser', suiteOptions, () => {
     const salt = page.locator('#items li', { hasText: 'Sal' })
     await salt.evaluate(row => Object.assign(row, { isMarked: true }))
     await client.addItem({ tipo: 'Massa' })
-    await removeButton(page, 'Sal').focus()
-    await page.locator('item-list').evaluate(list => (list as unknown as { refresh(): Promise<void> }).refresh())
+    await amountButton(page, 'Sal').focus()
+    await refreshList(page)
     await seeList(page, ['5 Massa Mercado', '5 Arroz Mercado', '5 Sal Mercado'])
     assert.ok(await salt.evaluate(row => 'isMarked' in row), 'the row is another one')
-    await seeFocus(removeButton(page, 'Sal'))
-    await page.locator('#shops option').first().waitFor({ state: 'attached' })
-    assert.deepEqual(
-      await page.locator('#shops option').evaluateAll(options => options.map(option => option.getAttribute('value'))),
-      ['Mercado']
-    )
+    await seeFocus(amountButton(page, 'Sal'))
   })
 
-  test('deleting the last item shows that nothing is missing', async t => {
+  test('deleting the last item says that the list is empty', async t => {
     const { page } = await openList(t, site, { items: [{ tipo: 'Sal' }] })
-    await removeButton(page, 'Sal').click()
+    await removeItem(page, 'Sal')
     await page.getByText(say('list.empty.title')).waitFor()
     await seeList(page, [])
   })
 
-  test('what is wrong is said at its field, which has the focus and keeps what was typed', async t => {
-    const { page } = await openList(t, site)
-    await addItem(page, { type: 'Leite', quantity: 'duas', shop: ' ' })
-    await seeError(quantityField(page), say('field.amount', { max: 9999 }))
-    await seeError(shopField(page), say('field.required'))
-    await seeFocus(quantityField(page))
-    assert.equal(await typeField(page).getAttribute('aria-invalid'), null)
-    assert.equal(await typeField(page).inputValue(), 'Leite')
-    assert.equal(await quantityField(page).inputValue(), 'duas')
-
-    await quantityField(page).fill('2')
-    await shopField(page).fill('Mercado')
+  test('an item with a field for each thing has a page of its own, which goes on with what was begun', async t => {
+    const { page } = await openList(t, site, { items: [{ tipo: 'Sal' }] })
+    await quickField(page).fill('2 kg laranjas @Lidl')
+    await page.getByRole('link', { name: say('list.fields') }).click()
+    await page.getByRole('heading', { level: 1, name: say('list.form') }).waitFor()
+    assert.deepEqual(await readForm(page), { type: 'laranjas', quantity: '2', shop: 'Lidl' })
+    assert.equal(await page.locator('#shops option').first().getAttribute('value'), 'Mercado')
+    await quantityField(page).fill('duas')
+    const note = page.getByLabel(say('label.note'), { exact: true })
+    await note.fill('Do Algarve.\nDoces <b>mesmo</b>.')
     await addButton(page).click()
-    await seeList(page, ['2 Leite Mercado'])
-    assert.equal(await page.locator('[aria-invalid]').count(), 0)
-    await seeFocus(typeField(page))
+    await seeError(quantityField(page), say('field.amount', { max: 9999 }))
+    await seeFocus(page.getByRole('alert'))
+    assert.equal(await note.inputValue(), 'Do Algarve.\nDoces <b>mesmo</b>.')
+    await quantityField(page).fill('3')
+    await addButton(page).click()
+    await page.getByText(say('flash.added', { type: 'laranjas' })).waitFor()
+    await page.waitForLoadState()
+    await seeList(page, ['3 kg laranjas Do Algarve.\nDoces <b>mesmo</b>. Lidl', '5 Sal Mercado'])
+    const [name, under] = await Promise.all([
+      page.locator('#items .i').first().boundingBox(),
+      page.locator('#items .m').boundingBox()
+    ])
+    assert.ok(name && under && under.y >= name.y + name.height / 2 && under.x === name.x)
   })
 
   test('sign-up and login say what is wrong, keep what was typed, and never the password', async t => {
@@ -134,31 +140,10 @@ describe('the list in a browser', suiteOptions, () => {
     await page.waitForURL('**/carrinho/')
   })
 
-  test('a note is added without a reload, survives a refusal, and is shown under the name', async t => {
-    const { page } = await openList(t, site)
-    const note = page.getByLabel(say('label.note'), { exact: true })
-    await markWindow(page)
-    await fillItem(page, { type: 'Pão', quantity: '0', shop: 'Padaria' })
-    await note.fill('Do escuro.\nFatiado <b>fino</b>.')
-    await addButton(page).click()
-    await page.locator('#e-quantity:not(:empty)').waitFor()
-    assert.equal(await note.inputValue(), 'Do escuro.\nFatiado <b>fino</b>.')
-    await quantityField(page).fill('2')
-    await addButton(page).click()
-    await seeList(page, ['2 Pão Do escuro.\nFatiado <b>fino</b>. Padaria'])
-    assert.equal(await note.inputValue(), '')
-    assert.ok(await isMarked(page), 'the page was reloaded')
-    const [name, under] = await Promise.all([
-      page.locator('#items .i').boundingBox(),
-      page.locator('#items .m').boundingBox()
-    ])
-    assert.ok(name && under && under.y >= name.y + name.height / 2 && under.x === name.x)
-  })
-
   test('a double click adds once', async t => {
     const { page } = await openList(t, site)
-    await fillItem(page, { type: 'Ovos', quantity: '12', shop: 'Mercado' })
-    await addButton(page).dblclick()
+    await quickField(page).fill('12 Ovos @Mercado')
+    await quickButton(page).dblclick()
     await seeList(page, ['12 Ovos Mercado'])
     await page.reload()
     await seeList(page, ['12 Ovos Mercado'])
@@ -214,7 +199,8 @@ describe('the list in a browser', suiteOptions, () => {
     ]
     const { page } = await openList(t, site)
     for (const type of types) {
-      await addItem(page, { type, shop: type })
+      await page.goto('/carrinho/novo')
+      await addInFields(page, { type, shop: type })
       await page.getByText(say('flash.added', { type })).waitFor()
     }
     // By the names of the shops, as they are written.
@@ -223,7 +209,7 @@ describe('the list in a browser', suiteOptions, () => {
     await page.reload()
     await seeList(page, rows)
     for (const type of types) {
-      await removeButton(page, type).click()
+      await removeItem(page, type)
       await page.getByText(say('list.js.removed', { type })).waitFor()
     }
     await seeList(page, [])
@@ -245,15 +231,7 @@ describe('the list in a browser', suiteOptions, () => {
     await keyboard.type('2 kg arroz')
     assert.equal(await quickField(page).inputValue(), 'pão\n2 kg arroz')
     await keyboard.press('Enter')
-    await seeList(page, [`2 kg arroz ${anywhere}`, `1 pão ${anywhere}`, `1 leite ${anywhere}`, '5 Sal Mercado'])
-
-    // In the note of the separate fields it begins a line, as anywhere.
-    await openFields(page)
-    const note = page.getByLabel(say('label.note'))
-    await note.fill('fresco')
-    await note.press('Enter')
-    assert.equal(await note.inputValue(), 'fresco\n')
-    await note.fill('')
+    await seeList(page, [`1 pão ${anywhere}`, `2 kg arroz ${anywhere}`, `1 leite ${anywhere}`, '5 Sal Mercado'])
 
     for (const send of [() => quickField(page).press('Enter'), () => quickButton(page).press('Enter')]) {
       await page.reload()
@@ -261,7 +239,7 @@ describe('the list in a browser', suiteOptions, () => {
       await page.locator('#e-entry').getByText(say('field.required')).waitFor()
       await seeFocus(quickField(page))
       assert.equal(await quickField(page).getAttribute('aria-invalid'), 'true')
-      assert.equal(await quickField(page).getAttribute('aria-describedby'), 'h-entry e-entry')
+      assert.equal(await quickField(page).getAttribute('aria-describedby'), 'e-entry')
     }
   })
 
@@ -273,7 +251,6 @@ describe('the list in a browser', suiteOptions, () => {
     await keyboard.press('Tab')
     await seeFocus(page.getByRole('link', { name: say('nav.skip') }))
     await keyboard.press('Enter')
-    await keyboard.press('Tab')
     await seeFocus(quickField(page))
     assert.equal(await outlineWidth(quickField(page)), '3px')
     await keyboard.type('2 kg café @Mercado')
@@ -283,39 +260,44 @@ describe('the list in a browser', suiteOptions, () => {
     await seeList(page, ['2 kg café Mercado', '5 Arroz Mercado', '5 Sal Mercado'])
     await seeFocus(quickField(page))
 
+    // What is offered after it comes next, then the way on.
     await keyboard.press('Tab')
+    await seeFocus(page.getByRole('button', { name: say('list.js.undo') }))
     await keyboard.press('Tab')
-    await seeFocus(page.locator('summary'))
-    await keyboard.press('Enter')
-    await keyboard.press('Tab')
-    await seeFocus(typeField(page))
-    await keyboard.type('Massa')
-    await keyboard.press('Tab')
-    await seeFocus(quantityField(page))
-    await keyboard.press('ArrowUp')
-    await keyboard.press('Tab')
-    await keyboard.press('Tab')
-    await seeFocus(shopField(page))
-    await keyboard.type('Mercado')
+    await seeFocus(quickButton(page))
+    await quickField(page).focus()
+    await keyboard.type('2 Massa @Mercado')
     await keyboard.press('Enter')
     await seeList(page, ['2 Massa Mercado', '2 kg café Mercado', '5 Arroz Mercado', '5 Sal Mercado'])
-    await seeFocus(typeField(page))
 
     await tickBox(page, 'Massa').focus()
     await keyboard.press('Space')
     await seeList(page, ['2 kg café Mercado', '5 Arroz Mercado', '5 Sal Mercado', '✓ Massa 2 · Mercado'])
+    // One is still at the item, wherever it went.
     await seeFocus(tickBox(page, 'Massa'))
     await keyboard.press('Space')
     await seeList(page, ['2 Massa Mercado', '2 kg café Mercado', '5 Arroz Mercado', '5 Sal Mercado'])
 
-    await removeButton(page, 'Massa').focus()
+    // The message closes, and from a row's box one comes to its quantity, and through what can be done with it.
+    await page.getByText(say('list.js.unticked', { type: 'Massa' })).waitFor()
+    await keyboard.press('Escape')
+    await tickBox(page, 'Massa').focus()
+    await keyboard.press('Tab')
+    await seeFocus(amountButton(page, 'Massa'))
     await keyboard.press('Enter')
-    await seeFocus(removeButton(page, 'café'))
+    await keyboard.press('Escape')
+    assert.equal(await page.locator('.panel').count(), 0)
+    await seeFocus(amountButton(page, 'Massa'))
     await keyboard.press('Enter')
-    await seeFocus(removeButton(page, 'Arroz'))
+    for (let n = 0; n < 2; n++) await keyboard.press('Tab')
     await keyboard.press('Enter')
-    await seeFocus(removeButton(page, 'Sal'))
-    await keyboard.press('Space')
+    await page.locator('.panel').getByText('3', { exact: true }).waitFor()
+    for (const next of ['café', 'Arroz', 'Sal', undefined]) {
+      await page.locator('.panel .bad').press('Enter')
+      if (next === undefined) break
+      await seeFocus(tickBox(page, next))
+      await amountButton(page, next).press('Space')
+    }
     await seeList(page, [])
     await seeFocus(page.locator('#empty'))
   })
@@ -351,62 +333,128 @@ describe('the list in a browser', suiteOptions, () => {
     await page.reload()
     await page.getByRole('link', { name: say('list.older') }).click()
     await seeList(page, ['1 Artigo 3 Mercado', '1 Artigo 2 Mercado', '1 Artigo 1 Mercado'])
-    for (const number of [3, 2, 1]) await removeButton(page, `Artigo ${number}`).click()
+    for (const number of [3, 2, 1]) await removeItem(page, `Artigo ${number}`)
     // Nothing is left here, so the newest page comes, without a reload.
-    await removeButton(page, 'Artigo 503').waitFor()
+    await tickBox(page, 'Artigo 503').waitFor()
     assert.equal(await page.getByRole('navigation', { name: say('list.pages') }).count(), 0)
   })
 
-  for (const [size, fontSize] of [
-    ['a narrow phone', '100%'],
-    ['one with text of twice the size', '200%']
+  for (const [size, percent, height] of [
+    ['a narrow phone', 100, 740],
+    ['one whose keyboard is open', 100, 400],
+    ['one with text of twice the size', 200, 740],
+    ['one with both', 200, 400]
   ] as const) {
-    test(`what is said fits on ${size}, with its button, and hides neither the basket nor the page’s end`, async t => {
-      const items = [{ tipo: 'Leite' }, { tipo: 'Pão' }]
-      const { page } = await openList(t, site, { items, viewport: { width: 360, height: 740 } })
-      await page.evaluate(`document.documentElement.style.fontSize = '${fontSize}'`)
-      await tickBox(page, 'Pão').click()
-      await page.locator('.done li').waitFor()
-      const long = 'bolachas de aveia com pepitas de chocolate negro sem açúcar nem ovos'
-      for (const [line, message] of [
-        [`2 caixas de ${long} @Mercado`, long],
-        ['leite', say('flash.keptShop', { shop: 'Mercado' })]
-      ] as const) {
+    test(`what is said on ${size} fits, covers no control, and rows can be scrolled clear of it`, async t => {
+      const items = Array.from({ length: 12 }, (_, n) => ({ tipo: `Artigo ${n}` }))
+      const { page } = await openList(t, site, { items, viewport: { width: 360, height } })
+      await setTextSize(page, percent)
+      for (const line of ['bolachas de aveia com pepitas de chocolate negro sem açúcar nem ovos', 'chá']) {
         await quickField(page).fill(line)
         await quickButton(page).click()
-        await page.locator('.toast p').getByText(message).waitFor()
-        // The page makes room for it a moment after it is there.
-        await eventually(async () => {
-          await page.evaluate('scrollTo(0, document.documentElement.scrollHeight)')
-          const boxes = await page.evaluate<Record<'words' | 'note' | 'undo' | 'basket' | 'end', Box>>(`(() => {
+        await page.locator('toast-region p').getByText(line).waitFor()
+        await page.locator('#items li', { hasText: line }).waitFor()
+        await page.evaluate('scrollTo(0, 0)')
+        const needed = '.bar a, .bar summary, #quick textarea, #quick button'
+        assert.deepEqual(await coveredElements(page, height < 740 ? needed : `${needed}, .ways a`), [])
+        assert.deepEqual(await outgrownElements(page), [])
+        const boxes = await page.evaluate<Record<'words' | 'note' | 'undo', Box>>(`(() => {
           const boxOf = element => element.getBoundingClientRect().toJSON()
-          const words = document.createRange()
-          words.selectNodeContents(document.querySelector('.toast p'))
-          const [note, undo, basket, end] = ['.toast .note', '.toast .undo', '.basket .clear', '.foot p'].map(selector =>
-            boxOf(document.querySelector(selector)))
-          return { words: boxOf(words), note, undo, basket, end }
+          const [words, note, undo] = ['p', '.note', '.undo'].map(part =>
+            boxOf(document.querySelector('toast-region ' + part)))
+          return { words, note, undo }
         })()`)
-          const { words, note, undo, basket, end } = boxes
-          for (const [inner, name] of [
-            [words, 'words'],
-            [undo, 'undo']
-          ] as const) {
-            const isInside =
-              inner.left >= note.left &&
-              inner.right <= note.right &&
-              inner.top >= note.top &&
-              inner.bottom <= note.bottom
-            assert.ok(isInside, `${name} of “${line}”: ${JSON.stringify(boxes)}`)
-          }
-          assert.ok(words.left - note.left >= 12 && note.right - words.right >= 4, 'not at the edge')
-          assert.ok(words.right <= undo.left || words.bottom <= undo.top, 'the button is not on the words')
-          assert.ok(undo.width >= 44 && undo.height >= 44, JSON.stringify(undo))
-          assert.ok(note.left >= 0 && note.right <= 360 && note.bottom <= 740, JSON.stringify(note))
-          assert.ok(basket.bottom <= note.top, `the basket’s button, ${basket.bottom}, is under ${note.top}`)
-          assert.ok(end.bottom <= note.top + 1, `${end.bottom} is under ${note.top}`)
-        })
+        const { words, note, undo } = boxes
+        for (const inner of [words, undo]) {
+          const isInside =
+            inner.left >= note.left && inner.right <= note.right && inner.top >= note.top && inner.bottom <= note.bottom
+          assert.ok(isInside, `“${line}”: ${JSON.stringify(boxes)}`)
+        }
+        assert.ok(words.left - note.left >= 12 && note.right - words.right >= 4, 'not at the edge')
+        assert.ok(words.right <= undo.left || words.bottom <= undo.top, 'the button is not on the words')
+        assert.ok(undo.width >= 44 && undo.height >= 44, JSON.stringify(undo))
+        assert.ok(note.bottom <= height, JSON.stringify(note))
+        await page.evaluate('scrollTo(0, document.body.scrollHeight)')
+        assert.deepEqual(await coveredElements(page, '#items li:last-child label, .foot button, .foot a'), [])
       }
+    })
+  }
+
+  test('the last button beside a message is at its right edge, below the first one, too', async t => {
+    const { page } = await openList(t, site, { viewport: { width: 360, height: 740 } })
+    await quickField(page).fill('sal e pimenta')
+    await quickButton(page).click()
+    await page.getByRole('button', { name: say('offer.isMany', { count: 2 }) }).waitFor()
+    const note = await page.locator('toast-region .note').boundingBox()
+    const undo = await page.locator('toast-region .undo').boundingBox()
+    assert.ok(note && undo && note.x + note.width - undo.x - undo.width <= 8, JSON.stringify([note, undo]))
+  })
+
+  test('with text of twice the size a list opens with rows in sight, and little stays when one scrolls', async t => {
+    const items = Array.from({ length: 12 }, (_, n) => ({ tipo: `Artigo ${n}` }))
+    const { page } = await openList(t, site, { items, viewport: { width: 360, height: 740 } })
+    await setTextSize(page, 200)
+    const second = await page.locator('#items li').nth(1).boundingBox()
+    assert.ok(second && second.y + second.height <= 740, JSON.stringify(second))
+    await page.evaluate('scrollTo(0, 400)')
+    const bar = await page.locator('.bar').boundingBox()
+    assert.ok(bar && bar.y + bar.height <= 740 / 8, JSON.stringify(bar))
+  })
+
+  test('two rows are seen while one writes on a phone, whose keyboard takes the lower half', async t => {
+    const items = [{ tipo: 'Leite' }, { tipo: 'Pão' }]
+    const { page } = await openList(t, site, { items, viewport: { width: 360, height: 400 } })
+    await quickField(page).click()
+    const second = await page.locator('#items li').nth(1).boundingBox()
+    assert.ok(second && second.y + second.height <= 400, JSON.stringify(second))
+  })
+
+  test('the line above the list has a menu, which closes by Escape and by a tap elsewhere', async t => {
+    const { page } = await openList(t, site, { viewport: { width: 360, height: 740 } })
+    const menu = page.locator('.menu ul')
+    const opener = page.locator('.menu summary')
+    await opener.press('Enter')
+    assert.deepEqual(
+      await menu.getByRole('link').evaluateAll(links => links.map(link => link.getAttribute('href'))),
+      ['historico', 'texto', 'mover', 'imprimir', 'opcoes']
+        .map(name => `/carrinho/${name}`)
+        .toSpliced(4, 0, '/lojas')
+        .concat('/listas/', '/conta')
+    )
+    await page.keyboard.press('Tab')
+    await page.keyboard.press('Escape')
+    await menu.waitFor({ state: 'hidden' })
+    await seeFocus(opener)
+    await opener.click()
+    await menu.waitFor()
+    await page.mouse.click(20, 600)
+    await menu.waitFor({ state: 'hidden' })
+  })
+
+  for (const [width, percent] of [
+    [360, 100],
+    [320, 100],
+    [360, 112],
+    [360, 150],
+    [360, 200]
+  ] as const) {
+    test(`all of the menu is in reach, ${width} px wide with text of ${percent} %, and sharing is there or beside it`, async t => {
+      const { page } = await openList(t, site, { viewport: { width, height: 740 } })
+      await setTextSize(page, percent)
+      await page.locator('.menu summary').click()
       assert.deepEqual(await outgrownElements(page), [])
+      for (const link of await page.locator('.menu li a:visible').all()) {
+        await link.scrollIntoViewIfNeeded()
+        const box = await link.boundingBox()
+        assert.ok(box && box.x >= 0 && box.x + box.width <= width && box.y >= 0 && box.y + box.height <= 740)
+      }
+      assert.equal(
+        await page
+          .locator('.bar')
+          .getByRole('link', { name: say('sharing.link') })
+          .count(),
+        1
+      )
     })
   }
 })

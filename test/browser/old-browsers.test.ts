@@ -8,17 +8,20 @@ import { root, tcpProxy } from '../helper.ts'
 import {
   addItem,
   browserSite,
-  fillItem,
   isMarked,
+  lineOf,
   markWindow,
+  openFields,
   openList,
   openPage,
   quantityField,
-  readForm,
-  removeButton,
+  quickButton,
+  quickField,
+  removeItem,
   say,
   seeFocus,
   seeList,
+  seeSaved,
   suiteOptions
 } from './browser.ts'
 import { missingInterfaces, missingStyles, oldestSyntax, takeAway } from './old-browsers.ts'
@@ -42,20 +45,21 @@ describe('phones five years old', suiteOptions, () => {
   test('the list adds, says what is wrong, and deletes, without a reload', async t => {
     const { page } = await openOldList(t)
     await markWindow(page)
-    await addItem(page, { ...milk, quantity: 'duas' })
-    await page.getByText(say('field.amount', { max: 9999 })).waitFor()
-    await seeFocus(quantityField(page))
+    await quickButton(page).click()
+    await page.getByText(say('field.required')).waitFor()
+    await seeFocus(quickField(page))
     await addItem(page, milk)
-    await page.getByText(say('flash.added', { type: 'Leite' })).waitFor()
+    await page.locator('toast-region').getByText('Leite').waitFor()
     await addItem(page, { type: 'Pão', shop: 'Padaria' })
     await seeList(page, ['6 Leite Mercado', '1 Pão Padaria'])
-    await page.locator('.step[data-step="1"][aria-hidden="true"]').click()
-    assert.equal(await quantityField(page).inputValue(), '2')
-    await removeButton(page, 'Pão').click()
+    await removeItem(page, 'Pão')
     await page.getByText(say('list.js.removed', { type: 'Pão' })).waitFor()
-    await removeButton(page, 'Leite').press('Enter')
+    await removeItem(page, 'Leite')
     await page.getByText(say('list.empty.title')).waitFor()
     assert.ok(await isMarked(page), 'the page was reloaded')
+    await openFields(page)
+    await page.locator('.step[data-step="1"][aria-hidden="true"]').click()
+    assert.equal(await quantityField(page).inputValue(), '2')
   })
 
   test('with a bad signal the list keeps trying to add and to delete, and loses nothing', async t => {
@@ -67,16 +71,12 @@ describe('phones five years old', suiteOptions, () => {
     })
     await proxy.cut()
     await addItem(page, milk)
-    await removeButton(page, 'Sal').click()
-    await page.getByText(say('list.js.retrying')).waitFor()
+    await removeItem(page, 'Sal')
     await page.locator('#items .going', { hasText: 'Sal' }).waitFor()
-    assert.deepEqual(await readForm(page), milk)
+    await page.locator('#items .unsent', { hasText: 'Leite' }).waitFor()
     await proxy.restore()
     await seeList(page, ['6 Leite Mercado'])
-    assert.deepEqual(
-      (await client.items()).map(({ tipo }) => tipo),
-      ['Leite']
-    )
+    await seeSaved(client, ['6 Leite'])
   })
 
   test('an answer that never comes is given up, and asked for again', async t => {
@@ -106,8 +106,8 @@ describe('phones five years old', suiteOptions, () => {
       const body = (await response.text()).replace('<send-again>', '<send-again after="1">')
       return route.fulfill({ response, body })
     })
-    await fillItem(page, milk)
-    await page.evaluate('document.getElementById("add").submit()')
+    await quickField(page).fill(lineOf(milk))
+    await page.evaluate('document.getElementById("quick").submit()')
     await page.getByRole('button', { name: say('resend.submit') }).waitFor()
     await seeList(page, ['6 Leite Mercado'])
     assert.equal(posts, 2)
@@ -150,10 +150,12 @@ describe('what is delivered', () => {
     'field-sizing', // asked for with @supports: the note's field does not grow
     'forced-color-adjust',
     'hyphens',
+    // They do not move what is in sight either.
+    'overflow-anchor',
     'resize',
+    'scrollbar-width', // the ways from the list have a scroll bar
     'text-size-adjust',
-    'text-wrap',
-    'width: fit-content'
+    'text-wrap'
   ]
 
   test('has no styles that the oldest browsers miss', () => {

@@ -3,13 +3,14 @@ import { describe, test } from 'node:test'
 import type { Page } from 'playwright-core'
 import { type Account, newAccount, signedIn as signUpClient } from '../helper.ts'
 import {
-  addItem,
+  addInFields,
   axeFindings,
   browserSite,
   logIn,
   openPage,
   outgrownElements,
   say,
+  setTextSize,
   signUp,
   smallTargets,
   suiteOptions
@@ -28,6 +29,7 @@ const signedOut: Case[] = [
   { name: 'the start', open: page => page.goto('/') },
   { name: 'a refused login', open: page => logIn(page, { email: 'ana@example.org', password: 'não é esta' }) },
   { name: 'a refused sign-up', open: page => signUp(page, { ...newAccount(), email: 'ana', password: '' }) },
+  { name: 'a forgotten password', open: page => page.goto('/recuperar') },
   { name: 'this server', open: page => page.goto('/servidor') },
   { name: 'the cluster', open: page => page.goto('/cluster') },
   { name: 'the API', open: page => page.goto('/api') },
@@ -35,43 +37,61 @@ const signedOut: Case[] = [
 ]
 
 async function openRefusedItem(page: Page): Promise<void> {
-  await page.goto('/carrinho/')
-  await addItem(page, { type: '', quantity: '0', shop: 'Mercado' })
+  await addInFields(page, { type: '', quantity: '0', shop: 'Mercado' })
   await page.locator('[aria-invalid]').first().waitFor()
+}
+
+async function makeGuestLink(page: Page): Promise<void> {
+  await page.goto('/carrinho/partilhar')
+  await page.locator('#f-guest').click()
+  await page.getByRole('img', { name: say('invitation.guestCode') }).waitFor()
+}
+
+async function lookAt(page: Page, file: { name: string; mimeType: string; buffer: Buffer }): Promise<void> {
+  await page.goto('/listas/importar')
+  await page.getByLabel(say('import.file')).setInputFiles(file)
+  await page.getByRole('button', { name: say('import.look') }).click()
 }
 
 const signedIn: Case[] = [
   { name: 'the empty list', open: page => page.goto('/carrinho/') },
+  { name: 'an item with a field for each thing', open: page => page.goto('/carrinho/novo') },
   { name: 'a refused item', open: openRefusedItem },
+  {
+    name: 'the menu of a list',
+    async open(page) {
+      await page.goto('/carrinho/')
+      await page.locator('.menu summary').click()
+    }
+  },
   {
     name: 'the list',
     async open(page) {
-      await page.goto('/carrinho/')
       for (const [type, quantity, shop] of [
         ['Pão', '1', 'Padaria'],
         ['🧀 حليب', '12', 'Mercado'],
         [longWord, '9999', longWord]
       ] as const) {
-        await addItem(page, { type, quantity, shop })
-        await page.locator('.toast').getByText(type).waitFor()
+        await addInFields(page, { type, quantity, shop })
+        await page.locator('toast-region').getByText(type).waitFor()
       }
     }
   },
-  { name: 'a refused item without scripts', withoutScript: true, open: openRefusedItem },
   {
     name: 'an expired form',
     withoutScript: true,
     async open(page) {
-      await page.goto('/carrinho/')
+      await page.goto('/carrinho/novo')
       await page.context().clearCookies({ name: 'carrinho_csrf' })
-      await addItem(page, { type: longWord, quantity: '2', shop: 'Mercado' })
+      await addInFields(page, { type: longWord, quantity: '2', shop: 'Mercado' })
     }
   },
   {
     name: 'a refused password',
     async open(page) {
       await page.goto('/conta')
-      await page.getByRole('button', { name: say('account.password.submit') }).click()
+      await page.locator('#password summary').click()
+      await page.getByRole('button', { name: say('account.password.title') }).click()
       await page.locator('[aria-invalid]').first().waitFor()
     }
   },
@@ -79,6 +99,7 @@ const signedIn: Case[] = [
     name: 'a refused change of name and e-mail',
     async open(page) {
       await page.goto('/conta')
+      await page.getByText(say('account.identity.title'), { exact: true }).click()
       await page.getByRole('button', { name: say('account.identity.submit') }).click()
       await page.locator('[aria-invalid]').first().waitFor()
     }
@@ -102,24 +123,49 @@ const signedIn: Case[] = [
   {
     name: 'lists of every kind',
     async open(page) {
-      for (const [name, button] of [
-        [longWord.slice(0, 80), 'lists.make'],
-        ['Guardada', 'lists.make'],
-        ['Apagada', 'lists.make'],
-        ['O costume', 'lists.makeTemplate']
+      for (const [name, act] of [
+        [longWord.slice(0, 80), undefined],
+        ['Guardada', 'lists.putAway'],
+        ['Apagada', 'lists.remove'],
+        ['O costume', 'lists.toTemplate']
       ] as const) {
         await page.goto('/listas/')
         await page.getByLabel(say('label.listName')).fill(name)
-        await page.getByRole('button', { name: say(button) }).click()
+        await page.getByRole('button', { name: say('lists.make') }).click()
         await page.waitForURL(/listas\/\d+\/$/)
-        const options = page.url().replace(/$/, 'opcoes')
-        if (name !== 'Guardada' && name !== 'Apagada') continue
-        await page.goto(options)
-        const act = name === 'Guardada' ? 'lists.putAway' : 'lists.remove'
+        if (!act) continue
+        await page.goto(`${page.url()}opcoes`)
         await page.getByRole('button', { name: say(act) }).click()
-        await page.waitForURL(/listas\/$/)
+        await page.locator('toast-region').getByText(name).waitFor()
       }
       await page.goto('/listas/')
+    }
+  },
+  { name: 'bringing lists along', open: page => page.goto('/listas/importar') },
+  {
+    name: 'what a file becomes',
+    async open(page) {
+      const csv = `Artigo;Quantidade;Loja\n${longWord};1.500;${longWord}\n;3;\nAzeite;muito;Mercado\n`
+      await lookAt(page, { name: 'Natal.csv', mimeType: 'text/csv', buffer: Buffer.from(csv) })
+      await page.getByRole('button', { name: say('import.make', { count: 1 }) }).waitFor()
+      await page.getByText(say('import.correct')).click()
+    }
+  },
+  {
+    name: 'a refused file of lists',
+    async open(page) {
+      await lookAt(page, { name: 'a.pdf', mimeType: 'application/pdf', buffer: Buffer.from('%PDF-1.7\n%\xe2\xe3') })
+      await page.locator('[aria-invalid]').first().waitFor()
+    }
+  },
+  { name: 'who uses a list', open: page => page.goto('/carrinho/partilhar') },
+  { name: 'a link for guests', open: makeGuestLink },
+  {
+    name: 'a guest’s page',
+    async open(page) {
+      await makeGuestLink(page)
+      await page.getByRole('link', { name: say('invitation.open') }).click()
+      await page.getByRole('button', { name: say('list.save') }).waitFor()
     }
   },
   { name: 'the options of a list', open: page => page.goto('/carrinho/opcoes') },
@@ -151,17 +197,35 @@ const signedIn: Case[] = [
     name: 'an item that is changed',
     async open(page) {
       await page.goto('/carrinho/')
-      await page.locator('#items .i').first().click()
+      await page.locator('#items li > button').first().click()
+      await page.locator('.panel').getByRole('link').click()
       await page.waitForURL(/artigo/)
     }
   },
-  { name: 'what was bought before', open: page => page.goto('/sugestoes') },
+  {
+    name: 'what can be done with an item',
+    async open(page) {
+      await page.goto('/carrinho/')
+      await page.locator('#items li > button').last().click()
+      await page.locator('.panel').waitFor()
+    }
+  },
+  {
+    name: 'an item without scripts',
+    withoutScript: true,
+    async open(page) {
+      await page.goto('/carrinho/')
+      await page.locator('#items li > button').first().click()
+      await page.waitForURL(/artigo/)
+    }
+  },
+  { name: 'what was bought before', open: page => page.goto('/carrinho/habituais') },
   { name: 'the tokens for programs', open: page => page.goto('/conta/tokens') },
   {
     name: 'a token that was just made',
     async open(page, { password }) {
       await page.goto('/conta/tokens')
-      await page.getByLabel(say('label.tokenName')).fill('despensa')
+      await page.getByLabel(say('label.name')).fill('despensa')
       await page.getByLabel(say('label.confirmPassword')).fill(password)
       await page.getByRole('button', { name: say('tokens.submit') }).click()
       await page.getByLabel(say('tokens.shown.label')).waitFor()
@@ -194,10 +258,11 @@ async function checkPage(page: Page, who: Account, { withoutScript = false, open
     await page.setViewportSize({ width, height: 844 })
     assert.deepEqual(await outgrownElements(page), [], `${width} pixels wide`)
   }
-  await page.evaluate(`document.documentElement.style.fontSize = '200%'`)
   await page.setViewportSize({ width: 360, height: 844 })
-  assert.deepEqual(await outgrownElements(page), [], 'with text of twice the size')
-  await page.evaluate(`document.documentElement.style.fontSize = ''`)
+  for (const percent of [112, 200, 100]) {
+    await setTextSize(page, percent)
+    assert.deepEqual(await outgrownElements(page), [], `with text of ${percent} %`)
+  }
   await page.emulateMedia({ colorScheme: 'dark' })
   assert.ok((await brightness(page)) < 60, 'the page is not dark')
   assert.deepEqual(await axeFindings(page, 'colours'), [])
@@ -243,7 +308,7 @@ describe('every page', suiteOptions, () => {
       assert.ok(bytes > 5_000 && bytes < 30_000, `${path}: ${bytes} bytes`)
       assert.ok(answers.length > 3, 'styles and scripts are files of their own')
       for (const [type, caching] of answers) {
-        if (type === 'document') assert.equal(caching, 'no-store')
+        if (['document', 'eventsource'].includes(type)) assert.equal(caching, 'no-store')
         else assert.match(caching, /max-age=31536000, immutable/)
       }
     }

@@ -5,12 +5,16 @@ import { describe, test } from 'node:test'
 import type { Page } from 'playwright-core'
 import { ofPhone, photo, signedIn, tempFolder } from '../helper.ts'
 import {
+  amountButton,
   axeFindings,
   browserSite,
   openPage,
   outgrownElements,
   say,
   seeFocus,
+  seeKeepingLogin,
+  seeNothingWaits,
+  seeSent,
   sendLogin,
   smallTargets,
   suiteOptions
@@ -28,6 +32,12 @@ const isShown = (page: Page) =>
     return image.naturalWidth === 240
   })()`)
 
+/** The page may still be coming when it says that one was added. */
+async function seeOnePicture(page: Page): Promise<void> {
+  await page.waitForLoadState()
+  assert.equal(await page.locator('.photos li').count(), 1)
+}
+
 describe('pictures in a browser', suiteOptions, () => {
   const site = browserSite()
 
@@ -41,7 +51,8 @@ describe('pictures in a browser', suiteOptions, () => {
     const { client } = await withItem(t)
     const page = await openPage(t, site, { ...phone, as: client })
     await page.goto('/carrinho/')
-    await page.getByRole('link', { name: 'Iogurte', exact: true }).click()
+    await amountButton(page, 'Iogurte').click()
+    await page.locator('.panel').getByRole('link').click()
     await page.getByRole('link', { name: say('pictures.add') }).click()
     assert.deepEqual(await axeFindings(page), [])
     assert.deepEqual(await outgrownElements(page), [])
@@ -94,25 +105,23 @@ describe('pictures in a browser', suiteOptions, () => {
     await choose(page, await photo(ofPhone))
     await send(page)
     await page.getByText(say('flash.pictureAdded')).waitFor()
-    assert.equal(await page.locator('.photos li').count(), 1)
+    await seeOnePicture(page)
   })
 
-  test('signed out meanwhile, it has to be chosen again, and the page says so after the login', async t => {
+  test('signed out meanwhile, it is sent after the login', async t => {
     const { client, id } = await withItem(t)
     const page = await openPage(t, site, { ...phone, as: client })
     await page.goto(`/carrinho/artigo/${id}/fotografias`)
     await client.logout()
     await choose(page, await photo())
     await send(page)
-    await page.waitForURL('**/login?next=*')
+    await seeKeepingLogin(page)
     await sendLogin(page, client.account)
-    await page.getByText(say('picture.again')).waitFor()
-    await choose(page, await photo())
-    await send(page)
-    await page.getByText(say('flash.pictureAdded')).waitFor()
+    await seeSent(page, 1)
+    await page.getByRole('link', { name: `${say('pictures.link')}: Iogurte` }).waitFor()
   })
 
-  test('while there is no answer it is sent again, and is there once', async t => {
+  test('while there is no answer it waits, is sent again, and is there once', async t => {
     const { client, id } = await withItem(t)
     const page = await openPage(t, site, { ...phone, as: client, losesConnections: true })
     const path = `/carrinho/artigo/${id}/fotografias`
@@ -128,9 +137,10 @@ describe('pictures in a browser', suiteOptions, () => {
     })
     await choose(page, await photo(ofPhone))
     await send(page)
-    await page.getByText(say('picture.js.retrying')).waitFor()
-    await page.locator('.photos li').first().waitFor()
-    assert.equal(await page.locator('.photos li').count(), 1)
+    await page.getByText(say('picture.js.kept')).waitFor()
+    await seeNothingWaits(page)
+    await page.reload()
+    await seeOnePicture(page)
     assert.equal(tries, 3)
   })
 
@@ -147,7 +157,7 @@ describe('pictures in a browser', suiteOptions, () => {
     await choose(page, await photo(ofPhone))
     await send(page)
     await page.getByText(say('flash.pictureAdded')).waitFor()
-    assert.equal(await page.locator('.photos li').count(), 1)
+    await seeOnePicture(page)
   })
 
   test('without scripts one that is much too large is refused at the field: the answer is seen', async t => {

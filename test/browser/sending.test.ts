@@ -27,11 +27,9 @@ describe('a list that is sent or printed', suiteOptions, () => {
     await eventually(async () => assert.deepEqual(await asked(page), [{ title: say('list.title'), text }]))
   })
 
-  for (const [how, hasClipboard] of [
-    ['by the clipboard', true],
-    ['by what is selected, on a site without TLS', false]
-  ] as const) {
-    test(`is copied ${how}`, async t => {
+  // One after the other: Chromium empties the clipboard when the window closes that filled it, also under another test.
+  test('is copied by the clipboard, and by what is selected on a site without TLS', async t => {
+    for (const hasClipboard of [true, false]) {
       const { page } = await openList(t, site, { items, permissions: ['clipboard-read', 'clipboard-write'] })
       if (!hasClipboard) await page.addInitScript('Object.defineProperty(navigator, "clipboard", { value: undefined })')
       await page.goto('/carrinho/texto')
@@ -41,12 +39,11 @@ describe('a list that is sent or printed', suiteOptions, () => {
       await page.getByText(say('text.js.copied')).waitFor()
       // As the shopper pastes it: into the field of a list.
       await page.goto('/carrinho/')
-      await page.getByLabel(say('quick.label'), { exact: true }).press('ControlOrMeta+v')
-      await eventually(async () =>
-        assert.equal(await page.getByLabel(say('quick.label'), { exact: true }).inputValue(), text)
-      )
-    })
-  }
+      const field = page.getByLabel(say('quick.label'), { exact: true })
+      await field.press('ControlOrMeta+v')
+      await eventually(async () => assert.equal(await field.inputValue(), text))
+    }
+  })
 
   test('is printed by a button, and on paper has neither that nor the site around it', async t => {
     const { page } = await openList(t, site, { items })

@@ -4,14 +4,19 @@ import type { Page, Route } from 'playwright-core'
 import { type Client, eventually, signedIn } from '../helper.ts'
 import {
   browserSite,
+  forgetSession,
+  logOut,
   openList,
-  pressLogOut,
+  pressInPanel,
   quickButton,
   quickField,
-  removeButton,
+  removeItem,
   say,
   seeKeepingLogin,
   seeList,
+  seeNothingWaits,
+  seeSaved,
+  seeSent,
   sendLogin,
   suiteOptions,
   tickBox
@@ -19,25 +24,11 @@ import {
 
 const items = ['Sal', 'Pão', 'Leite', 'Ovos'].map(tipo => ({ tipo }))
 const untouched = ['5 Ovos Mercado', '5 Leite Mercado', '5 Pão Mercado', '5 Sal Mercado']
-const moreButton = (page: Page, type: string) =>
-  page.getByRole('button', { name: `${say('list.more')} ${type}`, exact: true })
 
-/** As `5 Leite`, `✓ 5 Pão`, in the database. */
-const seeSaved = (client: Client, expected: string[]) =>
-  eventually(async () => {
-    const rows = (await client.items()) as unknown as { tipo: string; quantidade: number; done: boolean }[]
-    assert.deepEqual(
-      rows.map(({ tipo, quantidade, done }) => `${done ? '✓ ' : ''}${quantidade} ${tipo}`).sort(),
-      expected
-    )
-  })
-
-/** Whoever has this browser's cookies now. */
+/** Has them instead of those that are there: without any for a moment, the page might go to the login. */
 async function becomes(page: Page, client: Client): Promise<void> {
-  const context = page.context()
-  await context.clearCookies()
   const url = new URL(page.url()).origin
-  await context.addCookies([...client.cookies].map(([name, value]) => ({ name, value, url })))
+  await page.context().addCookies([...client.cookies].map(([name, value]) => ({ name, value, url })))
 }
 
 describe('a session that ends while the list is open', suiteOptions, () => {
@@ -46,20 +37,25 @@ describe('a session that ends while the list is open', suiteOptions, () => {
   test('loses nothing that was tapped: it is done after the login, once, and the shopper is told', async t => {
     const { page, client } = await openList(t, site, { items })
     await client.logout()
+    const logins: string[] = []
+    page.on('request', request => {
+      if (request.isNavigationRequest()) logins.push(request.url())
+    })
     // All in one go, so that some of it waits behind what is refused.
     await page.evaluate(`{
       const row = name => [...document.querySelectorAll('#items li')].find(li => li.querySelector('.i').textContent === name)
-      const press = (name, what) => row(name).querySelector(what).click()
-      press('Leite', 'input'); press('Leite', 'input'); press('Leite', 'input')
-      press('Leite', '.more'); press('Leite', '.more')
-      press('Sal', '.more'); press('Sal', '.more'); press('Sal', '.more')
-      press('Pão', '.x')
+      const press = (name, ...what) => what.forEach(selector => row(name).querySelector(selector).click())
+      const [amount, more] = ['li > button', '.panel [value="1"]']
+      press('Leite', 'input', 'input', 'input', amount, more, more)
+      press('Sal', amount, more, more, more)
+      press('Pão', amount, '.panel .bad')
     }`)
     await seeKeepingLogin(page)
+    assert.equal(logins.length, 1, 'each refusal led to the login anew')
     await client.login(client.account)
     await seeSaved(client, ['5 Leite', '5 Ovos', '5 Pão', '5 Sal'])
     await sendLogin(page, client.account)
-    await page.locator('.note').getByText(say('list.js.keptSent')).waitFor()
+    await seeSent(page, 9)
     await seeSaved(client, ['8 Sal', '5 Ovos', '✓ 7 Leite'].sort())
     await seeList(page, ['5 Ovos Mercado', '8 Sal Mercado', '✓ Leite 7 · Mercado'])
 
@@ -68,28 +64,32 @@ describe('a session that ends while the list is open', suiteOptions, () => {
     await client.postJson('/carrinho/marcar', { done: [], open: (await client.items()).map(({ id }) => id) })
     await page.reload()
     await seeList(page, ['5 Ovos Mercado', '7 Leite Mercado', '8 Sal Mercado'])
-    assert.deepEqual(await page.evaluate('Object.keys(sessionStorage)'), [])
+    await seeNothingWaits(page)
   })
 
   test('also of what waits for an answer that never comes, and of what was tapped while the page went', async t => {
     const { page, client } = await openList(t, site, { items })
     await client.logout()
     const held: Route[] = []
-    await page.route('**/carrinho/{marcar,quantidade}', route => void held.push(route))
+    let isHolding = true
+    // Also its looks at the list, which would find the session ended before all of this is tapped.
+    await page.route('**/carrinho/**', route => (isHolding ? void held.push(route) : route.continue()))
     await tickBox(page, 'Leite').click()
     await tickBox(page, 'Pão').click()
-    await moreButton(page, 'Sal').click()
-    await eventually(async () => assert.equal(held.length, 3))
-    // Behind those: a tick that is taken back, a step more, and a removal.
+    await pressInPanel(page, 'Sal', 'list.more')
+    await eventually(async () => assert.ok(held.length > 0))
+    // Behind that: a tick that is taken back, a step more, and a removal.
+    await page.keyboard.press('Escape')
     await tickBox(page, 'Pão').click()
-    await moreButton(page, 'Sal').click()
-    await removeButton(page, 'Sal').click()
+    await pressInPanel(page, 'Sal', 'list.more')
+    await removeItem(page, 'Sal')
     await tickBox(page, 'Ovos').click()
-    await held[0]?.continue()
+    isHolding = false
+    // What the page has given up meanwhile, and asked again, goes nowhere.
+    for (const route of held) await route.continue()
     await seeKeepingLogin(page)
-    await page.unroute('**/carrinho/{marcar,quantidade}')
     await sendLogin(page, client.account)
-    await page.locator('.note').getByText(say('list.js.keptSent')).waitFor()
+    await seeSent(page, 7)
     await client.login(client.account)
     await seeSaved(client, ['5 Pão', '✓ 5 Leite', '✓ 5 Ovos'])
     await seeList(page, ['5 Pão Mercado', '✓ Ovos 5 · Mercado', '✓ Leite 5 · Mercado'])
@@ -115,15 +115,16 @@ describe('a session that ends while the list is open', suiteOptions, () => {
       ['/carrinho/marcar'],
       'its own tick alone'
     )
-    await page.context().clearCookies()
+    await forgetSession(page)
     await page.goto('/login?next=/carrinho/')
     await sendLogin(page, client.account)
-    await page.locator('.note').getByText(say('list.js.keptSent')).waitFor()
+    await seeSent(page, 1)
     await seeList(page, ['5 Ovos Mercado', '5 Pão Mercado', '5 Sal Mercado', '✓ Leite 5 · Mercado'])
   })
 
   test('because another account signed in in another tab: what is tapped and typed here is not that one’s', async t => {
-    const { page, client } = await openList(t, site, { items })
+    // Where the stream tells the page of it, nothing can be tapped there any more.
+    const { page, client } = await openList(t, site, { items, isDeaf: true })
     const other = await signedIn(t, site.server)
     await other.addItem({ tipo: 'Chá' })
     await becomes(page, other)
@@ -143,24 +144,53 @@ describe('a session that ends while the list is open', suiteOptions, () => {
     await seeSaved(other, ['5 Chá'])
   })
 
-  test('does not tick off next week’s milk: what was tapped long before the login is not done, and that is said', async t => {
-    const { page, client } = await openList(t, site, { items })
-    await client.logout()
-    await tickBox(page, 'Leite').click()
-    await seeKeepingLogin(page)
-    // Before the next page reads it.
-    await page.addInitScript(`for (const name of Object.keys(sessionStorage)) {
-      const writes = JSON.parse(sessionStorage[name])
-      for (const write of writes) write.at -= 31 * 60000
-      sessionStorage[name] = JSON.stringify(writes)
-    }`)
-    await sendLogin(page, client.account)
-    await page.locator('.note').getByText(say('list.js.keptFailed')).waitFor()
-    await seeList(page, untouched)
-    await client.login(client.account)
-    await seeSaved(client, ['5 Leite', '5 Ovos', '5 Pão', '5 Sal'])
-    assert.deepEqual(await page.evaluate('Object.keys(sessionStorage)'), [])
+  test('because another account signed in in another tab: the page becomes that one’s by itself', async t => {
+    const { page } = await openList(t, site, { items })
+    const other = await signedIn(t, site.server)
+    await other.addItem({ tipo: 'Chá' })
+    await becomes(page, other)
+    // As after a while in another tab: the page listens again.
+    await page.evaluate("dispatchEvent(new Event('online'))")
+    await seeList(page, ['5 Chá Mercado'])
   })
+
+  test('because another account signed in in another tab: what waits is told, also where the page hears of that first', async t => {
+    const { page } = await openList(t, site, { items })
+    const other = await signedIn(t, site.server)
+    await other.addItem({ tipo: 'Chá' })
+    await page.route('**/carrinho/marcar', () => {})
+    // Tapped first: a page whose stream opens after the other's login has no such item any more.
+    await tickBox(page, 'Leite').click()
+    await becomes(page, other)
+    await page.evaluate("dispatchEvent(new Event('online'))")
+    await page.locator('.note').getByText(say('login.kept')).waitFor()
+    await seeList(page, ['5 Chá Mercado'])
+  })
+
+  for (const [choice, after] of [
+    ['list.js.send', '✓ 5 Leite'],
+    ['list.js.forget', '5 Leite']
+  ] as const) {
+    test(`does not tick off next week’s milk: what was tapped long before the login waits for "${say(choice)}"`, async t => {
+      const { page, client } = await openList(t, site, { items })
+      await client.logout()
+      await tickBox(page, 'Leite').click()
+      await seeKeepingLogin(page)
+      await page.addInitScript(`{
+        const { now } = Date
+        Date.now = () => now() + 13 * 3600000
+      }`)
+      await sendLogin(page, client.account)
+      const questions = page.locator('#questions')
+      await questions.getByText(say('list.js.old', { count: 1 })).waitFor()
+      await client.login(client.account)
+      await seeSaved(client, ['5 Leite', '5 Ovos', '5 Pão', '5 Sal'])
+      await questions.getByRole('button', { name: say(choice) }).click()
+      await seeNothingWaits(page)
+      await seeSaved(client, ['5 Ovos', '5 Pão', '5 Sal', after].sort())
+      await questions.locator('button').waitFor({ state: 'detached' })
+    })
+  }
 
   for (const storage of ['full', 'off']) {
     test(`does not say that it is kept where the browser's storage is ${storage}`, async t => {
@@ -168,8 +198,8 @@ describe('a session that ends while the list is open', suiteOptions, () => {
       const fails = `() => { throw new DOMException('no', 'QuotaExceededError') }`
       await page.addInitScript(
         storage === 'full'
-          ? `Storage.prototype.setItem = ${fails}`
-          : `Object.defineProperty(window, 'sessionStorage', { get: ${fails} })`
+          ? `IDBObjectStore.prototype.add = ${fails}`
+          : `Object.defineProperty(window, 'indexedDB', { get: ${fails} })`
       )
       await page.reload()
       await client.logout()
@@ -184,7 +214,7 @@ describe('a session that ends while the list is open', suiteOptions, () => {
     const { page, client } = await openList(t, site, { items })
     for (const left of ['{"taps":[]}', '[null,7,{"path":"/carrinho/marcar"}]', 'nothing']) {
       await page.evaluate(
-        `sessionStorage.setItem('carrinho-kept-' + document.body.dataset.account, ${JSON.stringify(left)})`
+        `sessionStorage.setItem('carrinho-kept-' + document.body.dataset.user, ${JSON.stringify(left)})`
       )
       await page.reload()
       await tickBox(page, 'Leite').click()
@@ -203,14 +233,15 @@ describe('a session that ends while the list is open', suiteOptions, () => {
     const milk = (await client.items()).find(({ tipo }) => tipo === 'Leite')
     await client.postJson('/apagar_artigo', { id: milk?.id })
     await sendLogin(page, client.account)
-    await page.getByText(say('list.js.keptFailed')).waitFor()
+    await seeSent(page, 1, 0)
+    await page.locator('#questions .wrong').getByText('Leite').waitFor()
     await seeList(
       page,
       untouched.filter(row => !row.includes('Leite'))
     )
   })
 
-  test('is ended by the shopper after what was just tapped is done', async t => {
+  test('is ended by the shopper after what was tapped last is done', async t => {
     const { page, client } = await openList(t, site, { items })
     const held: Route[] = []
     let isHolding = true
@@ -218,20 +249,19 @@ describe('a session that ends while the list is open', suiteOptions, () => {
     await tickBox(page, 'Leite').click()
     await tickBox(page, 'Pão').click()
     await tickBox(page, 'Pão').click()
-    await eventually(async () => assert.equal(held.length, 2))
+    await eventually(async () => assert.ok(held.length > 0))
+    isHolding = false
     const order: string[] = []
     page.on('request', request => void (request.url().endsWith('/logout') && order.push('log-out')))
     page.on('response', response => void (response.url().endsWith('/marcar') && order.push('tick')))
-    await pressLogOut(page)
-    // The page still answers: a tap that comes after the button was pressed.
-    await tickBox(page, 'Ovos').click()
-    isHolding = false
-    for (const route of held) await route.continue()
-    await page.waitForURL('**/')
+    // Stopped: on a slow machine it may take longer than somebody who leaves is kept waiting.
+    await page.clock.install()
+    await page.clock.pauseAt(Date.now() + 60_000)
+    await logOut(page)
     await page.getByText(say('flash.signedOut')).waitFor()
-    assert.deepEqual(order, ['tick', 'tick', 'tick', 'tick', 'log-out'])
+    assert.deepEqual(order, ['tick', 'tick', 'tick', 'log-out'])
     await client.login(client.account)
-    await seeSaved(client, ['5 Pão', '5 Sal', '✓ 5 Leite', '✓ 5 Ovos'])
+    await seeSaved(client, ['5 Ovos', '5 Pão', '5 Sal', '✓ 5 Leite'])
   })
 
   test('is no different from a page that is left before there is an answer', async t => {
@@ -239,14 +269,13 @@ describe('a session that ends while the list is open', suiteOptions, () => {
     const held: Route[] = []
     await page.route('**/carrinho/marcar', route => void held.push(route))
     await tickBox(page, 'Leite').click()
-    await eventually(async () => assert.equal(held.length, 1))
+    await eventually(async () => assert.ok(held.length > 0))
     await tickBox(page, 'Leite').click()
     await tickBox(page, 'Pão').click()
-    await page.goto('/servidor')
     await page.unroute('**/carrinho/marcar')
-    await seeSaved(client, ['5 Leite', '5 Ovos', '5 Pão', '5 Sal'])
-    await page.goto('/carrinho/')
+    await page.goto('/servidor')
     await seeSaved(client, ['5 Leite', '5 Ovos', '5 Sal', '✓ 5 Pão'])
+    await page.goto('/carrinho/')
     await seeList(page, ['5 Ovos Mercado', '5 Leite Mercado', '5 Sal Mercado', '✓ Pão 5 · Mercado'])
   })
 })

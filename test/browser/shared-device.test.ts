@@ -6,12 +6,14 @@ import {
   browserSite,
   logIn,
   logOut,
-  markWindow,
   openList,
   pressLogOut,
   say,
   seeKeepingLogin,
   seeList,
+  seeNothingWaits,
+  seeSent,
+  seeSuggested,
   sendLogin,
   suiteOptions,
   tickBox
@@ -32,10 +34,11 @@ describe('a browser that two people use', suiteOptions, () => {
   const site = browserSite()
 
   /** Ana's list in one tab, and Bea, whose own list has tea on it. What is written in that browser is noted, with whose page it was. */
-  async function open(t: TestContext) {
+  async function open(t: TestContext, { isDeaf = false } = {}) {
     const { page, client: ana } = await openList(t, site, {
       items: [{ tipo: 'Pão' }, { tipo: 'Leite' }],
-      losesConnections: true
+      losesConnections: true,
+      isDeaf
     })
     const bea = await signedIn(t, site.server)
     await bea.addItem({ tipo: 'Chá' })
@@ -74,12 +77,12 @@ describe('a browser that two people use', suiteOptions, () => {
 
   /** Ana's ticks are done and said, and Bea's list is as she left it. */
   async function anaFindsHerTicks(page: Page, ana: Person, bea: Person): Promise<void> {
-    await page.locator('.note').getByText(say('list.js.keptSent')).waitFor()
+    await seeSent(page, 1)
     await ana.login(ana.account)
     await seeTicked(ana, ['Leite'])
     await bea.login(bea.account)
     await seeTicked(bea, ['Chá'])
-    assert.deepEqual(await page.evaluate('Object.keys(sessionStorage)'), [])
+    await seeNothingWaits(page)
   }
 
   test('keeps one’s taps through the log-out of the other in the same tab', async t => {
@@ -117,7 +120,8 @@ describe('a browser that two people use', suiteOptions, () => {
     await sendLogin(page, ana.account)
     await anaFindsHerTicks(page, ana, bea)
     const refused = written.filter(({ status }) => status === 401)
-    assert.equal(refused.length, 1)
+    // None, where the page found out as it asked for the list.
+    assert.ok(refused.length <= 1, 'it is not asked again and again')
   })
 
   test('keeps them while the other is signed in, does nothing of them for that one, and says that they wait', async t => {
@@ -133,7 +137,8 @@ describe('a browser that two people use', suiteOptions, () => {
     await seeList(page, ['5 Chá Mercado'])
     await seeTicked(bea, [])
     await tickBox(tab, 'Chá').click()
-    await tab.getByText(say('list.js.ticked', { type: 'Chá' })).waitFor()
+    // Otherwise that tab would look for it when its session has ended, and be at the login.
+    await seeList(page, ['✓ Chá 5 · Mercado'])
     await logOut(tab)
     await logIn(page, ana.account)
     await anaFindsHerTicks(page, ana, bea)
@@ -153,13 +158,15 @@ describe('a browser that two people use', suiteOptions, () => {
     await anaFindsHerTicks(page, ana, bea)
   })
 
-  test('keeps one’s own through one’s own log-out from a page that sends nothing', async t => {
+  test('keeps one’s own through one’s own log-out, where nothing answers them', async t => {
     const { page, ana, bea } = await open(t)
     await page.route('**/carrinho/marcar', route => route.abort())
     await tickBox(page, 'Leite').click()
     await page.getByText(say('list.js.waiting', { type: 'Leite' })).waitFor()
-    await page.goto('/conta')
-    await logOut(page)
+    await pressLogOut(page)
+    await page.getByText(say('logout.waiting')).waitFor()
+    await page.getByRole('button', { name: say('account.logout') }).click()
+    await page.waitForURL('**/')
     await page.unroute('**/carrinho/marcar')
     await beaComesAndGoes(page, bea)
     await logIn(page, ana.account)
@@ -170,10 +177,9 @@ describe('a browser that two people use', suiteOptions, () => {
     const { page } = await open(t)
     await page.evaluate(`sessionStorage.setItem('carrinho-cluster', '{}')`)
     await tickBox(page, 'Leite').click()
-    await markWindow(page)
     await pressLogOut(page)
     await page.getByText(say('flash.signedOut')).waitFor()
-    assert.deepEqual(await page.evaluate('Object.keys(sessionStorage)'), [])
+    await seeNothingWaits(page)
   })
 
   test('does not go on saying that taps are kept where they are no longer', async t => {
@@ -181,24 +187,24 @@ describe('a browser that two people use', suiteOptions, () => {
     await ana.logout()
     await tickBox(page, 'Leite').click()
     await seeKeepingLogin(page)
-    // As a tab that the browser had put aside while somebody logged out.
-    await page.addInitScript('sessionStorage.clear()')
-    await page.goto(page.url())
+    // As somebody does who empties the browser's storage.
+    await page.evaluate(
+      "new Promise(done => Object.assign(indexedDB.deleteDatabase('carrinho'), { onsuccess: done, onblocked: done }))"
+    )
+    await page.reload()
     await page.getByText(say('login.keptGone')).waitFor()
     assert.equal(await page.getByText(say('login.kept')).count(), 0)
   })
 
   test('shows nothing of what the other buys while one writes', async t => {
-    const { page, bea, otherTab } = await open(t)
+    // Where the page's stream opens after the other's login, the page becomes that one's.
+    const { page, bea, otherTab } = await open(t, { isDeaf: true })
     await bea.get('/carrinho/')
     const [{ id } = { id: 0 }] = await bea.items()
     // What is ticked and taken off is what one buys.
     await bea.postJson('/carrinho/marcar', { done: [id], open: [] })
     await bea.postJson('/apagar_artigo', { id })
-    await eventually(async () => {
-      const { suggestions } = (await bea.getJson('/sugestoes?q=ch')).json() as { suggestions: unknown[] }
-      assert.equal(suggestions.length, 1)
-    })
+    await seeSuggested(bea, 'ch')
     const tab = await otherTab()
     await tab.context().clearCookies()
     await logIn(tab, bea.account)

@@ -1,7 +1,21 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { eventually, tcpProxy } from '../helper.ts'
-import { browserSite, openList, removeButton, say, seeFocus, seeList, suiteOptions, tickBox } from './browser.ts'
+import { eventually, tcpProxy, wait } from '../helper.ts'
+import {
+  amountButton,
+  browserSite,
+  openList,
+  pressInPanel,
+  quickField,
+  refreshList,
+  removeItem,
+  say,
+  seeFocus,
+  seeList,
+  seeSaved,
+  suiteOptions,
+  tickBox
+} from './browser.ts'
 
 describe('ticking in a browser', suiteOptions, () => {
   const site = browserSite()
@@ -15,22 +29,21 @@ describe('ticking in a browser', suiteOptions, () => {
     await proxy.cut()
     for (let tap = 0; tap < 5; tap++) await tickBox(page, 'Leite').click()
     for (let tap = 0; tap < 4; tap++) await tickBox(page, 'Pão').click()
-    await page.getByText(say('list.js.waiting', { type: 'Leite' })).waitFor()
+    await page
+      .locator('outbox-state')
+      .getByText(say('list.js.unsentCount', { count: 9 }))
+      .waitFor()
     assert.equal(await tickBox(page, 'Leite').isChecked(), true)
     assert.equal(await tickBox(page, 'Pão').isChecked(), false)
     await proxy.restore()
     await seeList(page, ['5 Pão Mercado', '5 Sal Mercado', '✓ Leite 5 · Mercado'])
-    const done = (await client.items()).filter(item => (item as unknown as { done: boolean }).done)
-    assert.deepEqual(
-      done.map(({ tipo }) => tipo),
-      ['Leite']
-    )
+    await seeSaved(client, ['5 Pão', '5 Sal', '✓ 5 Leite'])
   })
 
   for (const width of [320, 360, 1280]) {
     test(`what takes a short message back is beside it, in a window of ${width} px`, async t => {
       const { page } = await openList(t, site, { items, viewport: { width, height: 740 } })
-      const note = page.locator('.toast .note')
+      const note = page.locator('toast-region .note')
       for (const type of ['Sal', 'Pão']) {
         await tickBox(page, type).click()
         await note.getByText(say('list.js.ticked', { type })).waitFor()
@@ -78,10 +91,8 @@ describe('ticking in a browser', suiteOptions, () => {
     await page.getByText(say('list.js.ticked', { type: 'Sal' })).waitFor()
     await page.clock.runFor(2_500)
     await seeList(page, open)
-    await eventually(async () => {
-      await page.clock.runFor(1_000)
-      assert.equal(await page.locator('.done li').count(), 2)
-    })
+    // No more than that: by the same clock the page would give up its question for the list.
+    await page.clock.runFor(1_000)
     await seeList(page, ['5 Pão Mercado', '✓ Sal 5 · Mercado', '✓ Leite 5 · Mercado'])
     await seeFocus(tickBox(page, 'Sal'))
   })
@@ -92,12 +103,11 @@ describe('ticking in a browser', suiteOptions, () => {
     ['counted', 'Pão']
   ] as const) {
     test(`what another device deleted meanwhile is told of when it is ${how}, and brought back`, async t => {
-      const { page, client } = await openList(t, site, { items })
+      const { page, client } = await openList(t, site, { items, isDeaf: true })
       const id = (await client.items()).find(({ tipo }) => tipo === type)?.id
       await client.postJson('/apagar_artigo', { id })
-      const button =
-        how === 'ticked' ? tickBox(page, type) : page.getByRole('button', { name: `${say('list.more')} ${type}` })
-      await button.click()
+      if (how === 'ticked') await tickBox(page, type).click()
+      else await pressInPanel(page, type, 'list.more')
       await page.getByText(say('flash.goneOne', { type })).waitFor()
       await page.getByRole('button', { name: say('list.js.undo') }).click()
       await page.getByText(say('undo.done')).waitFor()
@@ -114,7 +124,7 @@ describe('ticking in a browser', suiteOptions, () => {
     await page.getByText(say('undo.done')).waitFor()
     await seeList(page, open)
     await eventually(async () => assert.equal(await tickBox(page, 'Leite').isChecked(), false))
-    await removeButton(page, 'Pão').click()
+    await removeItem(page, 'Pão')
     await page.getByText(say('list.js.removed', { type: 'Pão' })).waitFor()
     await page.getByRole('button', { name: say('list.js.undo') }).click()
     await seeList(page, open)
@@ -123,23 +133,164 @@ describe('ticking in a browser', suiteOptions, () => {
   test('with the keyboard one goes on at the item that an undo was about', async t => {
     const { page } = await openList(t, site, { items })
     const undo = page.getByRole('button', { name: say('list.js.undo') })
+    await page.route('**/carrinho/', async route => {
+      await wait(500)
+      return route.continue()
+    })
+    await amountButton(page, 'Pão').press('Enter')
     for (const [act, told] of [
-      [removeButton(page, 'Pão'), 'list.js.removed'],
+      [page.locator('.panel .bad'), 'list.js.removed'],
       [tickBox(page, 'Pão'), 'list.js.ticked']
     ] as const) {
       await act.press('Space')
       await page.getByText(say(told, { type: 'Pão' })).waitFor()
       await undo.press('Enter')
       await page.getByText(say('undo.done')).waitFor()
+      // The list is asked for a second time before the first answer is there.
+      await refreshList(page)
       await seeList(page, open)
       await seeFocus(tickBox(page, 'Pão'))
     }
   })
 
+  test('Ctrl+Z undoes one change after the other, but not in a field, and Escape closes what is said', async t => {
+    const { page } = await openList(t, site, { items })
+    const note = page.locator('toast-region .note')
+    for (const type of ['Leite', 'Pão']) {
+      await tickBox(page, type).press('Space')
+      await page.getByText(say('list.js.ticked', { type })).waitFor()
+    }
+    await quickField(page).fill('chá')
+    await quickField(page).press('Control+z')
+    await tickBox(page, 'Sal').focus()
+    for (const type of ['Pão', 'Leite']) {
+      assert.equal(await tickBox(page, type).isChecked(), true)
+      await page.keyboard.press('Control+z')
+      await page.getByText(say('undo.done')).waitFor()
+      await eventually(async () => assert.equal(await tickBox(page, type).isChecked(), false))
+    }
+    await page.keyboard.press('Escape')
+    await note.waitFor({ state: 'detached' })
+    await seeList(page, open)
+  })
+
+  test('the button that undoes comes next after what was just used, and goes once something else is done', async t => {
+    const { page } = await openList(t, site, { items })
+    await tickBox(page, 'Leite').press('Space')
+    const undo = page.getByRole('button', { name: say('list.js.undo') })
+    await undo.waitFor()
+    await page.keyboard.press('Tab')
+    await seeFocus(undo)
+    await page.keyboard.press('Shift+Tab')
+    await seeFocus(tickBox(page, 'Leite'))
+    await quickField(page).fill('c')
+    await undo.waitFor({ state: 'detached' })
+  })
+
+  test('a row is ticked wherever it is tapped, and by nothing that was no tap on it', async t => {
+    const { page, client } = await openList(t, site, {
+      items,
+      viewport: { width: 360, height: 400 },
+      hasTouch: true,
+      isMobile: true
+    })
+    await client.addItem({ tipo: 'Chá' }, { note: 'do verde' })
+    await page.reload()
+    const rowOf = (type: string) => page.locator('#items li', { hasText: type })
+    await rowOf('Chá').locator('.m').tap()
+    assert.equal(await tickBox(page, 'Chá').isChecked(), true)
+    const { width, height } = (await rowOf('Leite').locator('label').boundingBox()) ?? assert.fail()
+    assert.ok(width > 240, `${width}`)
+    await rowOf('Leite')
+      .locator('label')
+      .tap({ position: { x: width - 3, y: height - 3 } })
+    assert.equal(await tickBox(page, 'Leite').isChecked(), true)
+
+    // As these two go to the basket, the others move.
+    await page.locator('.done li').nth(1).waitFor()
+    const [bread, salt] = [await rowOf('Pão').boundingBox(), await rowOf('Sal').boundingBox()]
+    await page.mouse.move(150, (bread?.y ?? 0) + 20)
+    await page.mouse.down()
+    await page.mouse.move(150, (salt?.y ?? 0) + 20)
+    await page.mouse.up()
+
+    const devtools = await page.context().newCDPSession(page)
+    const touch = (type: 'touchStart' | 'touchMove' | 'touchEnd', at: number[]) =>
+      devtools.send('Input.dispatchTouchEvent', { type, touchPoints: at.map(touchY => ({ x: 150, y: touchY })) })
+    await page.evaluate(`document.querySelector('#items').scrollIntoView()`)
+    const from = (await rowOf('Pão').boundingBox())?.y ?? 0
+    const before = await page.evaluate('scrollY')
+    await touch('touchStart', [from + 20])
+    for (let way = 10; way <= 120; way += 10) await touch('touchMove', [from + 20 - way])
+    await touch('touchEnd', [])
+    await eventually(async () => assert.notEqual(await page.evaluate('scrollY'), before))
+    for (const type of ['Pão', 'Sal']) assert.equal(await tickBox(page, type).isChecked(), false, type)
+  })
+
+  test('− and + keep the unit, say it, and stop at the last one; what can be done closes when one goes elsewhere', async t => {
+    const { page, client } = await openList(t, site)
+    await client.get('/carrinho/')
+    await client.post('/carrinho/', { entry: '2 latas atum\n200 g fiambre' })
+    await page.reload()
+    const panel = page.locator('.panel')
+    await pressInPanel(page, 'fiambre', 'list.more')
+    await page.getByText(say('list.js.counted', { type: 'fiambre', amount: '300 g' })).waitFor()
+    await amountButton(page, 'atum').click()
+    assert.equal(await panel.count(), 1, 'there is one for the list')
+    const less = panel.getByRole('button', { name: say('list.less') })
+    await less.click()
+    await page.getByText(say('list.js.counted', { type: 'atum', amount: '1 lata' })).waitFor()
+    await less.click({ force: true })
+    await eventually(async () =>
+      assert.deepEqual((await client.items()).map(({ quantidade }) => quantidade).sort(), [1, 300])
+    )
+    // The list is fetched again meanwhile, and one goes on.
+    await refreshList(page)
+    await pressInPanel(page, 'atum', 'list.more')
+    await panel.getByText('2 latas', { exact: true }).waitFor()
+    await page.locator('h1').click()
+    assert.equal(await panel.count(), 0)
+  })
+
+  test('a tap on a row closes what is open over the list, and ticks only when nothing is', async t => {
+    const phone = { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true }
+    const { page } = await openList(t, site, { items, ...phone })
+    const salt = page.locator('#items li', { hasText: 'Sal' }).locator('.i')
+    for (const [opener, opened] of [
+      [amountButton(page, 'Leite'), page.locator('.panel')],
+      [page.locator('.menu summary'), page.locator('.menu[open]')]
+    ] as const) {
+      for (const place of [salt, tickBox(page, 'Sal')]) {
+        await opener.tap()
+        await opened.waitFor()
+        await place.tap({ position: { x: 5, y: 10 } })
+        await opened.waitFor({ state: 'detached' })
+        assert.equal(await tickBox(page, 'Sal').isChecked(), false)
+      }
+    }
+    await amountButton(page, 'Sal').tap()
+    await amountButton(page, 'Leite').tap()
+    await page.getByRole('group', { name: 'Leite' }).waitFor()
+    await salt.tap()
+    await salt.tap()
+    assert.equal(await tickBox(page, 'Sal').isChecked(), true)
+  })
+
+  test('what is deleted and written again at once is there, and the deleted row is not', async t => {
+    const { page } = await openList(t, site, { items })
+    await removeItem(page, 'Leite')
+    await page.getByText(say('list.js.removed', { type: 'Leite' })).waitFor()
+    await page.clock.install()
+    await page.clock.pauseAt(Date.now() + 60_000)
+    await page.locator('#f-entry').fill('leite @Mercado')
+    await page.locator('#f-entry').press('Enter')
+    await seeList(page, ['1 leite Mercado', '5 Pão Mercado', '5 Sal Mercado'])
+    assert.equal(await page.locator('.going').count(), 0)
+  })
+
   test('quick + taps all count', async t => {
     const { page, client } = await openList(t, site, { items: [{ tipo: 'Leite' }] })
-    const more = page.getByRole('button', { name: `${say('list.more')} Leite` })
-    for (let tap = 0; tap < 7; tap++) await more.click()
+    for (let tap = 0; tap < 7; tap++) await pressInPanel(page, 'Leite', 'list.more')
     await seeList(page, ['12 Leite Mercado'])
     await eventually(async () => assert.equal((await client.items())[0]?.quantidade, 12))
   })

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { describe, test } from 'node:test'
 import { promisify } from 'node:util'
 import { freePort, newAccount, skipWithoutHaproxy, startHaproxy, startServer, tempFolder } from '../helper.ts'
-import { browserSite, openPage, say, suiteOptions } from './browser.ts'
+import { browserSite, openPage, pressLogOut, say, suiteOptions } from './browser.ts'
 
 const run = promisify(execFile)
 
@@ -48,7 +48,7 @@ backend web
     await page.getByLabel(say('label.name')).fill(account.name)
     await page.getByLabel(say('label.email')).fill(account.email)
     await page.getByLabel(say('label.password')).fill(account.password)
-    await page.getByRole('button', { name: say('signup.submit') }).click()
+    await page.getByRole('button', { name: say('signup.title') }).click()
     await page.getByRole('heading', { name: say('list.title') }).waitFor()
     const names = async () => (await page.context().cookies()).map(({ name }) => name).sort()
     assert.deepEqual(await names(), ['__Host-carrinho_csrf', '__Host-carrinho_known', '__Host-carrinho_session'])
@@ -58,7 +58,7 @@ backend web
     const kept = () => page.evaluate('[sessionStorage.getItem("kept"), localStorage.getItem("kept")]')
     await page.evaluate('sessionStorage.setItem("kept", "1"); localStorage.setItem("kept", "1")')
     assert.deepEqual(await kept(), ['1', '1'])
-    await page.getByRole('button', { name: say('nav.logout') }).click()
+    await pressLogOut(page)
     await page.locator('.note').getByText(say('flash.signedOut')).waitFor()
     assert.deepEqual(await kept(), [null, null])
     assert.deepEqual(await names(), ['__Host-carrinho_csrf', '__Host-carrinho_known', '__Host-carrinho_lang'])

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Page } from 'playwright-core'
 import { eventually } from '../helper.ts'
-import { browserSite, openList, quickButton, say, seeList, suiteOptions } from './browser.ts'
+import { browserSite, openList, quickButton, say, seeList, seeSuggested, suiteOptions } from './browser.ts'
 
 /** As browsers do it: the page says that it is in another language, and each text that may be translated is in elements of theirs. */
 const translate = (page: Page) =>
@@ -33,6 +33,7 @@ describe('a page that the browser translates', suiteOptions, () => {
     // What is ticked and taken off is what one buys.
     await client.postJson('/carrinho/marcar', { done: [orange?.id], open: [] })
     await client.postJson('/apagar_artigo', { id: orange?.id })
+    await seeSuggested(client, 'laran')
     await page.reload()
     await translate(page)
     // Its label is in the other language now.
@@ -40,7 +41,8 @@ describe('a page that the browser translates', suiteOptions, () => {
     assert.equal(await page.locator('.quick button').textContent(), `fr:${say('quick.add')}`)
     await seeList(page, ['2,5 Arroz Mercado'])
 
-    await page.locator('.more').click()
+    await page.locator('#items li > button').click()
+    await page.locator('.panel button').nth(1).click()
     await seeList(page, ['3,5 Arroz Mercado'])
     await entry.fill('2,5 kg peras')
     await page.locator('.understood').getByText('2,5 kg').waitFor()

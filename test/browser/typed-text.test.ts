@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Page } from 'playwright-core'
 import { eventually, signedIn } from '../helper.ts'
-import { browserSite, openPage, say, suiteOptions } from './browser.ts'
+import { browserSite, openPage, suiteOptions } from './browser.ts'
 
 /** All that somebody can write in, but passwords, which no browser brings back. */
 const written =
@@ -43,21 +43,19 @@ describe('what was typed and not sent', suiteOptions, () => {
       await seeAgain(page, '/carrinho/')
       await client.addItem({ tipo: 'Leite' })
       const [{ id } = { id: 0 }] = await client.items()
-      const rest = ['opcoes', `artigo/${id}`].map(one => `/carrinho/${one}`)
-      for (const path of ['/carrinho/', ...rest, '/listas/', '/procurar', '/sugestoes', '/conta'])
+      const rest = ['novo', 'opcoes', `artigo/${id}`].map(one => `/carrinho/${one}`)
+      for (const path of ['/carrinho/', ...rest, '/listas/', '/procurar', '/carrinho/habituais?q=leite', '/conta'])
         await seeAgain(page, path)
     })
   }
 
-  test('is seen, also where it was typed into the separate fields, and is read as if it had just been typed', async t => {
+  test('is read as if it had just been typed', async t => {
     const client = await signedIn(t, site.server)
     const page = await openPage(t, site, { as: client })
     await page.goto('/carrinho/')
-    await write(page)
     await page.locator('#f-entry').fill('2,5 kg laranjas')
     await page.goto('/health/live')
     await page.goBack()
-    await page.getByLabel(say('label.note')).waitFor()
     await page.locator('.understood').getByText('2,5 kg').waitFor()
   })
 

@@ -12,6 +12,7 @@ import {
   webBalancer
 } from '../helper.ts'
 import {
+  amountButton,
   launchChromium,
   openPage,
   quickButton,
@@ -59,7 +60,7 @@ describe('a week’s shopping', { skip: suiteOptions.skip || (skipWithoutHaproxy
     await page.goto('/')
     await look('first')
     await page
-      .getByRole('link', { name: say('signup.submit') })
+      .getByRole('link', { name: say('signup.title') })
       .first()
       .tap()
     await look('signup')
@@ -82,8 +83,14 @@ describe('a week’s shopping', { skip: suiteOptions.skip || (skipWithoutHaproxy
     )
     await eventually(async () => assert.equal(await page.locator('#items li').count(), 12))
     await look('written')
-    await page.getByRole('button', { name: `${say('list.more')} leite`, exact: true }).tap()
+    await amountButton(page, 'leite').tap()
+    await page
+      .locator('.panel')
+      .getByRole('button', { name: say('list.more') })
+      .tap()
     await look('more')
+    // The next tap on a row would only close it.
+    await amountButton(page, 'leite').tap()
     const rows = await page.locator('#items li .i').allTextContents()
     t.diagnostic(rows.join(', '))
     for (const [n, name] of rows.entries()) {

@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { measureHeard } from '../../lab/checker/heard.ts'
 import { checkLedger } from '../../lab/checker/ledger.ts'
 import { checkReads, describeReads } from '../../lab/checker/reads.ts'
-import { describeWrites } from '../../lab/checker/tally.ts'
+import { describeWrites, median } from '../../lab/checker/tally.ts'
 import { gatherWrites } from '../../lab/checker/writes.ts'
 import { Customer } from '../../lab/workload/customer.ts'
-import { isWrite, type Line } from '../../lab/workload/history.ts'
+import { type Heard, isWrite, type Line } from '../../lab/workload/history.ts'
 import {
   eventually,
   forEachEngine,
@@ -37,14 +38,18 @@ forEachEngine(
         perList: 2,
         prefix: 'c',
         probeEveryMs: 0,
-        thinkMs: 4
+        thinkMs: 4,
+        lostSignal: { everyMs: 40, maxMs: 40 }
       }
       const lists = [0, 1].map(index => Customer.open(index, options, line => history.push(line)))
       for (const [first, ...others] of lists) {
         await first?.signUp()
-        for (const other of others) await other.logIn()
+        const link = (await first?.invite()) ?? ''
+        for (const other of others) await other.join(link)
       }
       const ending = new AbortController()
+      const heard: Heard[] = []
+      for (const customer of lists.flat()) void customer.listen(news => heard.push(news), ending.signal)
       const shopping = Promise.all(lists.flat().map(customer => customer.shop(ending.signal)))
       shopping.catch(() => {})
       const written = (count: number) =>
@@ -63,7 +68,7 @@ forEachEngine(
         ending.abort()
         await shopping
       }
-      for (const [first] of lists) await first?.readFinalList()
+      for (const customer of lists.flat()) await customer.readFinalList()
       for (const customer of lists.flat()) customer.close()
 
       const { ledger, verdict, evidence } = checkLedger(history)
@@ -75,6 +80,16 @@ forEachEngine(
       assert.equal(reads.wrong, 0, reads.examples.join('; '))
       const done = new Set(gatherWrites(history).flatMap(({ what, outcome }) => (outcome === 'ok' ? [what] : [])))
       assert.ok(done.size >= 5, `only ${[...done].join(', ')}`)
+      assert.ok(
+        history.some(({ noted }) => noted),
+        'somebody shopped without a signal'
+      )
+
+      const { ms } = measureHeard(history, heard, 0, () => true)
+      t.diagnostic(`others heard of ${ms.length} changes, the half within ${median(ms)} ms`)
+      assert.ok(ms.length > WRITES_AFTER / 2)
+      // What was written last may not have been told any more.
+      assert.ok(Number.isFinite(median(ms)))
     })
   },
   ['mariadb', 'postgres']

@@ -48,6 +48,9 @@ const asInTheLab =
       .replace(/^listen stats\n(?: .*\n)+/m, '')
       .replace(/^ *bind \$\{VIRTUAL_IP\}:80 transparent$/m, `    bind 127.0.0.1:${port}`)
       .replace(/^ *bind \$\{OWN_IP\}:80\n/m, '')
+      // Its certificate is made where it runs; HTTPS has tests of its own.
+      .replace(/^ *bind \S+:443 .*\n/gm, '')
+      .replace(/^.* file \/var\/lib\/lab\/.*\n/gm, '')
       .replaceAll('${LAB_NET}.180:5000', `127.0.0.1:${first.port}`)
       .replaceAll('${LAB_NET}.181:5000', `127.0.0.1:${second.port}`)
       .replaceAll('${VIRTUAL_IP}', '127.0.0.1')
@@ -152,7 +155,8 @@ describe('behind the lab’s HAProxy', { skip: skipWithoutHaproxy() ?? false }, 
     engine => {
       test('says so, and whoever asks it is served by the other one, writes once', async t => {
         const { ways, first, second, front } = await site(t, engine)
-        const people = await Promise.all(Array.from({ length: 6 }, () => signedIn(t, front)))
+        const people: Client[] = []
+        while (people.length < 6) people.push(await signedIn(t, front))
         const other = await signedIn(t, first)
         const shoppers = people.map(keepShopping)
         await Promise.all(shoppers.map(({ begun }) => begun))

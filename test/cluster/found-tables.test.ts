@@ -36,7 +36,11 @@ async function assertWorks(store: Store, emails: string[]) {
   }
   for (const email of emails) {
     assert.equal(await rules.setPassword(db, email, PASSWORD), 'set', `${email} is nobody's`)
-    const login = await rules.logIn(db, { email, password: PASSWORD }, { network: '192.0.2.1', proofs: [] })
+    const login = await rules.logIn(
+      db,
+      { email, password: PASSWORD },
+      { network: '192.0.2.1', proofs: [], language: 'pt' }
+    )
     assert.ok('account' in login, email)
     const before = await listOf(login.account.id)
     assert.equal(await add(login.account.id, 'Mais um'), 'done')
@@ -89,7 +93,7 @@ const found: Record<'mariadb' | 'postgres' | 'sqlite', Found[]> = {
     },
     {
       title: 'a dump whose keys and counters got lost',
-      tables: mysqlTables('', 'int(11)').map(line => line)
+      tables: mysqlTables('', 'int(11)')
     },
     {
       title: 'keys without counters, and a row 0',

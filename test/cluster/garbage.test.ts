@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import {
-  additionForm,
   assertAddedOnce,
   type Engine,
   eventually,
+  firstReleasesForm,
   forEachEngine,
   freshDatabase,
   patiently,
@@ -54,7 +54,7 @@ forEachEngine(
       const added = ['leite']
       for (const [title, way] of Object.entries(ways)) {
         await client.get('/carrinho/')
-        const form = additionForm(client)
+        const form = firstReleasesForm(client)
         spoil = way
         for (every of [1, 3]) {
           const tipo = `${title} ${every}`

@@ -2,10 +2,10 @@ import assert from 'node:assert/strict'
 import { randomBytes } from 'node:crypto'
 import { test } from 'node:test'
 import {
-  additionForm,
   assertAddedOnce,
   type Client,
   eventually,
+  firstReleasesForm,
   forEachEngine,
   freshDatabase,
   type Item,
@@ -18,7 +18,10 @@ import {
 async function writeUntilGone(client: Client, label: string, acknowledged: string[]): Promise<void> {
   for (let n = 1; n <= 10_000; n++) {
     const tipo = `${label} item ${n}`
-    const form = { ...additionForm(client, { tipo, quantidade: 1 }), operation: randomBytes(16).toString('base64url') }
+    const form = {
+      ...firstReleasesForm(client, { tipo, quantidade: 1 }),
+      operation: randomBytes(16).toString('base64url')
+    }
     try {
       const reply = await client.postRaw('/carrinho/', form, { accept: 'application/json' })
       assert.equal(reply.status, 201, reply.text)

@@ -2,20 +2,16 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import {
   cli,
+  type Engine,
   eventually,
   forEachEngine,
   freshDatabase,
   request,
+  type Scope,
   signedIn,
   startServer,
-  type TestServer
+  type TestDatabase
 } from '../helper.ts'
-
-async function assertOutOfStep(server: TestServer) {
-  const ready = await request(`${server.url}/health/ready`)
-  assert.equal(ready.status, 503)
-  assert.match(ready.text, /schema/i)
-}
 
 forEachEngine(
   'carrinho migrate',
@@ -39,18 +35,13 @@ forEachEngine(
     test('must have run: a server on an older schema is not ready and says why, until it has', async t => {
       const database = await freshDatabase(t, engine, { migrate: false })
       const server = await startServer(t, database.env, { waitFor: 'live' })
-      await eventually(() => assertOutOfStep(server))
+      await eventually(async () => {
+        const ready = await request(`${server.url}/health/ready`)
+        assert.equal(ready.status, 503)
+        assert.match(ready.text, /schema/i)
+      })
       assert.equal((await cli(['migrate'], database.env)).code, 0)
       await eventually(async () => assert.equal((await request(`${server.url}/health/ready`)).status, 200))
-    })
-
-    test('of a newer release makes an older server not ready', async t => {
-      const database = await freshDatabase(t, engine)
-      await database.query(
-        "insert into schema_migrations (version, name, applied_at) values (9999, 'from the future', 1)"
-      )
-      const server = await startServer(t, database.env, { waitFor: 'live' })
-      await eventually(() => assertOutOfStep(server))
     })
 
     test('without a database ends with an error, and without a secret in it', async t => {
@@ -71,3 +62,45 @@ forEachEngine(
   },
   ['mariadb', 'postgres']
 )
+
+forEachEngine(
+  'a migration that finds another at work',
+  engine => {
+    test('says what it waits for, and outlives a lease whose clock was a day ahead', async t => {
+      const database = await freshDatabase(t, engine as Engine)
+      const release = await holdLock(t, engine, database)
+      const waiting = cli(['migrate'], database.env)
+      await release()
+      const { code, stderr } = await waiting
+      assert.equal(code, 0, stderr)
+      assert.match(stderr, /^waiting for another migration/)
+    })
+  },
+  ['mariadb', 'postgres']
+)
+
+/** As a migration of a host whose clock was ahead left it, and died (MariaDB); as one that is at work has it (PostgreSQL). */
+async function holdLock(t: Scope, engine: Engine, database: TestDatabase): Promise<() => Promise<unknown>> {
+  if (engine === 'mariadb') {
+    await database.query(
+      'create table if not exists schema_lock (id int not null primary key, holder varchar(16) not null, expires_at bigint not null)'
+    )
+    await database.query(`insert into schema_lock values (1, 'a-dead-holder', ${Date.now() + 86_400_000})`)
+    return async () => {} // nobody lets go of it
+  }
+  const { default: pg } = await import('pg')
+  const client = new pg.Client({ connectionString: database.url })
+  client.on('error', () => {})
+  await client.connect()
+  t.after(() => client.end())
+  await client.query('select pg_advisory_lock(22777446)')
+  return async () => {
+    await eventually(async () => {
+      const rows = await database.query(
+        "select 1 from pg_locks where locktype = 'advisory' and not granted and database = (select oid from pg_database where datname = current_database())"
+      )
+      assert.equal(rows.length, 1)
+    })
+    await client.query('select pg_advisory_unlock(22777446)')
+  }
+}

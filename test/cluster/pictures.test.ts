@@ -238,7 +238,7 @@ forEachEngine(
       const id = (await client.items())[0]?.id
       assert.doesNotMatch((await client.get(`/carrinho/artigo/${id}`)).text, /fotografias/)
       const page = await client.get(`/carrinho/artigo/${id}/fotografias`)
-      assert.match(page.text, /Este site não guarda fotografias/)
+      assert.match(page.text, /As fotografias estão desligadas neste site/)
       assert.doesNotMatch(page.text, /type="file"/)
       assert.equal((await sendPhoto(client, Number(id), await photo())).status, 503)
       const program = new Program(server, await tokenFor({ database }, client.account.email, 'write'))

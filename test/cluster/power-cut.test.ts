@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { test } from 'node:test'
 import { promisify } from 'node:util'
 import { powerCut } from '../helper/power-cut.ts'
-import { additionForm, assertAddedOnce, forEachEngine, signedIn, startServer } from '../helper.ts'
+import { assertAddedOnce, firstReleasesForm, forEachEngine, signedIn, startServer } from '../helper.ts'
 
 /** Inserts ten rows, each a commit of its own, and then dies. */
 const WRITER = `
@@ -56,7 +56,7 @@ forEachEngine('a power cut in the middle of writing', () => {
       const writers = [1, 2, 3].map(async writer => {
         for (let n = 1; !isOff; n++) {
           const tipo = `round ${round} writer ${writer} item ${n}`
-          const item = additionForm(client, { tipo, quantidade: 1 })
+          const item = firstReleasesForm(client, { tipo, quantidade: 1 })
           const form = { ...item, operation: randomBytes(16).toString('base64url') }
           const reply = await client.postRaw('/carrinho/', form, { accept: 'application/json' }).catch(() => undefined)
           if (reply === undefined) return

@@ -122,7 +122,7 @@ forEachEngine('reading', engine => {
       '/',
       '/carrinho/',
       '/lojas',
-      '/sugestoes',
+      '/carrinho/habituais',
       '/conta',
       '/login',
       '/signup',

@@ -18,9 +18,12 @@ import {
   tempFolder
 } from '../helper.ts'
 
-const EXPAND = '-- expand\n-- serves: 0.3.0\nalter table compras add column mark integer null;\n'
-const CONTRACT = '-- contract\n-- serves: 0.4.0\nalter table compras drop column mark;\n'
+const NEXT = '99.0.0'
+const EXPAND = `-- expand\n-- serves: ${release}\nalter table compras add column mark integer null;\n`
+const CONTRACT = `-- contract\n-- serves: ${NEXT}\nalter table compras drop column mark;\n`
 const BREAK = 'create table broken (id integer not null primary key);\n'
+
+const LEFT_BEHIND = new RegExp(`9001-broken serves no older release: use a newer carrinho than ${release}`)
 
 const readiness = async ({ url }: TestServer) => {
   const { status, text } = await request(`${url}/health/ready`)
@@ -64,8 +67,8 @@ forEachEngine('releases side by side on one schema', engine => {
   let breaking: string
 
   before(async () => {
-    next = await otherRelease(scope, '0.4.0', { '9001-mark': EXPAND, '9002-no-mark': CONTRACT })
-    breaking = await otherRelease(scope, '0.4.0', { '9001-broken': BREAK })
+    next = await otherRelease(scope, NEXT, { '9001-mark': EXPAND, '9002-no-mark': CONTRACT })
+    breaking = await otherRelease(scope, NEXT, { '9001-broken': BREAK })
   })
 
   const migrate = async (program: string | undefined, database: TestDatabase) => {
@@ -84,7 +87,10 @@ forEachEngine('releases side by side on one schema', engine => {
     const old = await startOld(t, database)
     const first = await migrate(next, database)
     assert.equal(first.code, 0, first.told)
-    assert.match(first.told, /held back 9002-no-mark, which serves releases from 0\.4\.0 on: old \(0\.3\.0\)/)
+    assert.match(
+      first.told,
+      new RegExp(`held back 9002-no-mark, which serves releases from ${NEXT} on: old \\(${release}\\)`)
+    )
     assert.deepEqual((await namesOf(database)).slice(-1), ['9001-mark'])
     const migratedAt = Date.now()
     await staysReady(old)
@@ -115,8 +121,8 @@ forEachEngine('releases side by side on one schema', engine => {
     await hasBeaten(database, 'young')
     const status = await cli(['status'], database.env)
     assert.equal(status.code, 0, status.stderr)
-    assert.match(status.stdout, /^server: old, release 0\.3\.0,/m)
-    assert.match(status.stdout, /^server: young, release 0\.4\.0,/m)
+    assert.match(status.stdout, new RegExp(`^server: old, release ${release},`, 'm'))
+    assert.match(status.stdout, new RegExp(`^server: young, release ${NEXT},`, 'm'))
     const again = await migrate(next, database)
     assert.equal(again.code, 0, again.told)
     assert.match(again.told, /held back 9002-no-mark/)
@@ -138,15 +144,18 @@ forEachEngine('releases side by side on one schema', engine => {
     const { code, told } = await migrate(breaking, database)
     assert.equal(code, 0, told)
     if (engine !== 'sqlite')
-      assert.match(told, /9001-broken serves releases from 0\.4\.0 on: old \(0\.3\.0\) can serve no more/)
-    await becomesUnready(old, /9001-broken serves no older release: use a newer carrinho than 0\.3\.0/)
+      assert.match(
+        told,
+        new RegExp(`9001-broken serves releases from ${NEXT} on: old \\(${release}\\) can serve no more`)
+      )
+    await becomesUnready(old, LEFT_BEHIND)
     await eventually(() => assert.equal(old.logs.filter(line => line.includes('cannot serve on the schema')).length, 1))
     const page = await client.get('/carrinho/')
     assert.equal(page.status, 503)
     for (const command of ['migrate', 'status']) {
       const refused = await cli([command], database.env)
       assert.equal(refused.code, 1)
-      assert.match(refused.stderr, /9001-broken serves no older release: use a newer carrinho than 0\.3\.0/)
+      assert.match(refused.stderr, LEFT_BEHIND)
     }
   })
 
@@ -179,7 +188,7 @@ forEachEngine('releases side by side on one schema', engine => {
     const before = await database.query('select * from schema_migrations order by version')
     const { code, told } = await migrate(undefined, database)
     assert.equal(code, 0, told)
-    assert.match(told, /a newer release brought 9001-mark, on which this one \(0\.3\.0\) can serve/)
+    assert.match(told, new RegExp(`a newer release brought 9001-mark, on which this one \\(${release}\\) can serve`))
     assert.deepEqual(await database.query('select * from schema_migrations order by version'), before)
     const server = await startServer(t, database.env)
     assert.equal((await (await signedIn(t, server)).addItem()).status, 303)
@@ -238,7 +247,7 @@ forEachEngine('releases side by side on one schema', engine => {
     const database = await freshDatabase(t, engine)
     const old = await startOld(t, database)
     const young = await startServer(t, database.env, { cli: next, waitFor: 'live' })
-    await becomesUnready(young, /this release \(0\.4\.0\) needs 9001-mark: run carrinho migrate/)
+    await becomesUnready(young, new RegExp(`this release \\(${NEXT}\\) needs 9001-mark: run carrinho migrate`))
     assert.equal((await readiness(old)).status, 200)
     assert.equal((await migrate(next, database)).code, 0)
     await becomesReady(young)
@@ -258,9 +267,7 @@ forEachEngine('releases side by side on one schema', engine => {
     await becomesUnready(leaving, /shutting down/)
     assert.equal(await gone.stop(), 0)
     const { told } = await migrate(next, database)
-    assert.match(told, /held back 9002-no-mark, .*: leaving \(0\.3\.0\)/)
+    assert.match(told, new RegExp(`held back 9002-no-mark, .*: leaving \\(${release}\\)`))
     assert.ok(!told.includes('gone'), told)
   })
 })
-
-test('this tree is the release that the tests take it for', () => assert.equal(release, '0.3.0'))

@@ -5,6 +5,7 @@ import {
   additionForm,
   assertAddedOnce,
   Client,
+  firstReleasesForm,
   forEachEngine,
   freshDatabase,
   newAccount,
@@ -83,7 +84,7 @@ forEachEngine('two web servers on one database', engine => {
     for (const [name, value] of onA.cookies) onB.cookies.set(name, value)
     await onB.get('/carrinho/')
     for (let round = 1; round <= 25; round++) {
-      const item = additionForm(onB, { tipo: `Round ${round}`, quantidade: 1 })
+      const item = firstReleasesForm(onB, { tipo: `Round ${round}`, quantidade: 1 })
       const form = { ...item, operation: randomBytes(16).toString('base64url') }
       const replies = await Promise.all(
         [onA, onB, onA, onB].map(client => client.postRaw('/carrinho/', form, { accept: 'application/json' }))
@@ -151,8 +152,8 @@ forEachEngine('two web servers on one database', engine => {
       Array.from({ length: 8 }, async (_, writer) => {
         const client = writer % 2 ? onA : onB
         for (let n = 1; n <= 4; n++) {
-          const form = { ...additionForm(client, { quantidade: 1 }), operation: `writer-${writer}-${n}` }
-          const reply = await client.postRaw('/carrinho/', form, { accept: 'application/json' })
+          const item = { product_type: 'Laranjas', quantity: '1', local: 'Mercado', merge: '1' }
+          const reply = await client.postJson('/carrinho/', { ...item, operation: `writer-${writer}-${n}` })
           assert.equal(reply.status, 201, reply.text)
         }
       })

@@ -35,6 +35,7 @@ export interface ApiList {
   putAwayAt: string | null
   open: number
   done: number
+  role: 'owner' | 'writer' | 'reader'
 }
 export interface ApiChanges {
   version: number
@@ -60,7 +61,9 @@ export const operationsTried = {
   many: ['addItems', 'clearItems', 'moveItems', 'copyItems', 'fillList', 'listShops'],
   pictures: ['listPictures', 'getPicture', 'getThumbnail', 'addPicture', 'removePicture'],
   shops: ['getShopOrder', 'setShopOrder', 'getItemOrder', 'setItemOrder'],
+  files: ['exportList', 'exportLists', 'importLists'],
   lists: ['listLists', 'listRemovedLists', 'makeList', 'getList', 'editList', 'removeList', 'restoreList'],
+  members: ['listMembers', 'removeMember', 'inviteMember', 'makeGuestLink', 'acceptInvitation'],
   changes: ['listChanges', 'listHistory', 'undoChange', 'undoSince']
 } as const
 

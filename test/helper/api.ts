@@ -89,7 +89,11 @@ export class Program {
     this.seen.add(what)
     for (const name of Object.keys(answer.headers ?? {})) {
       const isOptional = /^(RateLimit-|Idempotency-Replayed|ETag|Link)/.test(name) && reply.status >= 400
-      const isOfSome = /^(Link|Idempotency-Replayed)$/.test(name) || (name === 'Retry-After' && reply.status === 409)
+      const isOfSome =
+        /^(Link|Idempotency-Replayed)$/.test(name) ||
+        (name === 'Retry-After' && reply.status === 409) ||
+        // A role on the list is no matter of the token.
+        (name === 'WWW-Authenticate' && reply.status === 403)
       if (!isOptional && !isOfSome) {
         assert.ok(reply.headers[name.toLowerCase()] !== undefined, `${what} without ${name}`)
       }

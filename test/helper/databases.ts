@@ -16,7 +16,10 @@ export interface TestDatabase {
   query(sql: string, values?: unknown[]): Promise<Record<string, unknown>[]>
 }
 
-async function adminQuery(engine: Engine, url: string, sql: string, values: unknown[] = []) {
+/** Of its server, on 127.0.0.1. */
+export const portOf = ({ url }: TestDatabase): number => Number(new URL(String(url)).port)
+
+export async function adminQuery(engine: Engine, url: string, sql: string, values: unknown[] = []) {
   if (engine === 'mariadb') {
     const { createConnection } = await import('mysql2/promise')
     const connection = await createConnection({ uri: url, supportBigNumbers: true, dateStrings: true })

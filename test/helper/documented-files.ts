@@ -1,12 +1,11 @@
 import assert from 'node:assert/strict'
-import { readFile } from 'node:fs/promises'
+import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { root } from './processes.ts'
 
-/** What docs/operating.md says is in this file: the block that begins with its name. */
+/** What docs/operating.md has people copy to this place: the file of docs/files that begins with its name. */
 export async function documentedFile(name: string): Promise<string> {
-  const page = await readFile(join(root, 'docs/operating.md'), 'utf8')
-  const blocks = [...page.matchAll(/^```\w*\n([\s\S]*?)^```$/gm)].map(([, text = '']) => text)
-  const file = blocks.find(text => text.startsWith(`# ${name}`))
-  return file ?? assert.fail(`docs/operating.md has no ${name}`)
+  const folder = join(root, 'docs/files')
+  const texts = await Promise.all((await readdir(folder)).map(file => readFile(join(folder, file), 'utf8')))
+  return texts.find(text => text.startsWith(`# ${name}`)) ?? assert.fail(`docs/files has no ${name}`)
 }

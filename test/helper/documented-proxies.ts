@@ -11,7 +11,7 @@ import { type Scope, tempFolder } from './scope.ts'
 
 const run = promisify(execFile)
 
-/** Lets a block of the page be tried here: its ports, its host, its web servers and its certificate are this test's. */
+/** Lets a file of docs/files be tried here: its ports, its host, its web servers and its certificate are this test's. */
 interface Here {
   folder: string
   http: number
@@ -31,7 +31,7 @@ async function adapted(name: string, { folder, http, https, server }: Here): Pro
     .replace(/\/etc\/\w+\/carrinho\.(pem|key)/g, `${folder}/carrinho.$1`)
 }
 
-/** What stands around the page's block on Debian, and the program's arguments. Each compresses what it may. */
+/** What stands around the file on Debian, and the program's arguments. Each compresses what it may. */
 const around = {
   async haproxy(here: Here) {
     const text = await adapted('/etc/haproxy/haproxy.cfg', here)

@@ -42,15 +42,23 @@ const skipWithout = (variable: string) => required(process.env[variable], variab
 export const skipWithoutHaproxy = () => skipWithout('CARRINHO_TEST_HAPROXY')
 export const skipWithoutProxy = (name: string) => skipWithout(`CARRINHO_TEST_${name.toUpperCase()}`)
 
-/** What `npm test` tries on every engine: the contract of the store. All else does with each of them what it does with the embedded one. */
-const isContract = /[\\/]test[\\/]store[\\/]contract\.test\.ts$/.test(process.argv[1] ?? '')
-const isLeftOut = (engine: Engine) => isFast && !isContract && engine !== 'sqlite'
+/** `npm test` runs on the embedded database alone: whatever keeps to the store's contract does the same with each. */
+const leftOut = isFast ? names.slice(1) : []
 
 /** One suite per engine, skipped with its reason where the engine is not at hand. */
-export function forEachEngine(title: string, suite: (engine: Engine) => void, only: Engine[] = names): void {
+export function forEachEngine(
+  title: string,
+  suite: (engine: Engine) => void,
+  only: Engine[] = names,
+  notNow: Engine[] = leftOut
+): void {
   for (const { engine, skip } of engines) {
     if (!only.includes(engine)) continue
-    const reason = isLeftOut(engine) ? 'only with npm run test:all' : skip
+    const reason = notNow.includes(engine) ? 'only with npm run test:all' : skip
     describe(`${title} (${engine})`, { skip: reason ?? false }, () => suite(engine))
   }
 }
+
+/** The same, and with `npm test`, too: for that contract. */
+export const forEveryEngine = (title: string, suite: (engine: Engine) => void): void =>
+  forEachEngine(title, suite, names, [])

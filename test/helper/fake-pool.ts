@@ -44,7 +44,7 @@ export class FakeConnection implements Connection {
     return { node: this.node, role: this.role, version: '', clusterSize: 1 }
   }
 
-  isGone() {
+  isClosed() {
     return this.#gone
   }
 
@@ -54,7 +54,7 @@ export class FakeConnection implements Connection {
     this.#fail(new ConnectionLost(new Error('destroyed')))
   }
 
-  onGone(listener: () => void) {
+  onClose(listener: () => void) {
     this.#listener = listener
   }
 

@@ -17,6 +17,9 @@ export const thing = (type: string, some: Partial<NewItem> = {}): NewItem => ({
 
 /** A device: its rules, on one of two web servers. */
 const deviceOn = (site: TwoStores, server: 0 | 1) => ({
+  get store() {
+    return site.stores[server]
+  },
   get db() {
     return site.works[server]
   },
@@ -73,7 +76,8 @@ export function family(engine: Engine) {
     async item(where: ListAccess, id: number) {
       const found = await two.carts.find(two.db, where, id)
       assert.ok(found)
-      return found
+      const { isShared: _, ...item } = found
+      return item
     },
     /** As people see a list, top to bottom. */
     async names(where: ListAccess) {

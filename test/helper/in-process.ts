@@ -15,7 +15,7 @@ type Built = typeof import('../../src/server.ts') & typeof import('../../src/con
 /** What `npm run build` made, as web servers with a process of their own run it. */
 const built = async (): Promise<Built> => ({
   ...(await import(`${root}/dist/server.js`)),
-  ...(await import(`${root}/dist/config/config.js`))
+  ...(await import(`${root}/dist/config.js`))
 })
 
 /** A web server in this process, which nobody can kill. */
@@ -57,13 +57,14 @@ export async function startHere(t: Scope, env: Env): Promise<TestServer> {
 /** One on an embedded database, for what only its own objects tell. `made` gets it before it has any route. */
 export async function serveHere(
   t: Scope,
-  made: (app: FastifyInstance) => void
+  made: (app: FastifyInstance) => void,
+  env: Env = {}
 ): Promise<{ url: string; database: TestDatabase }> {
   const database = await freshDatabase(t, 'sqlite')
   const tell = (message: unknown) => made((message as { fastify: FastifyInstance }).fastify)
   subscribe('fastify.initialization', tell)
   try {
-    const { url } = await startHere(t, { ...database.env, LOGIN_LIMIT: '10000', API_LIMIT: '100000' })
+    const { url } = await startHere(t, { ...database.env, LOGIN_LIMIT: '10000', API_LIMIT: '100000', ...env })
     return { url, database }
   } finally {
     unsubscribe('fastify.initialization', tell)

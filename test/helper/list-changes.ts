@@ -1,5 +1,5 @@
+import type { ItemContent } from '../../src/lists/change-detail.ts'
 import type { Asked } from '../../src/lists/changes.ts'
-import type { ItemContent } from '../../src/lists/item-content.ts'
 import { listRows } from '../../src/lists/rows.ts'
 import type { Store } from '../../src/open-store.ts'
 import type { DbSession } from '../../src/store/db-session.ts'
@@ -8,7 +8,7 @@ import type { DbSession } from '../../src/store/db-session.ts'
 export const addItem = ({ changes }: Store, db: DbSession, asked: Asked, item: ItemContent) =>
   changes.decide(db, asked, { ownerId: asked.actorId, id: 'first' }, async (tx, list) => ({
     kind: 'add',
-    detail: { items: [{ id: await listRows.add(tx, list, item), before: null, after: item }] }
+    detail: { items: [{ id: (await listRows.add(tx, list, [item]))[0] as number, before: null, after: item }] }
   }))
 
 /** One less, where it is there. */

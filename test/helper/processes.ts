@@ -4,7 +4,7 @@ import { once } from 'node:events'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { isFast } from './fast.ts'
-import { withinMs } from './patience.ts'
+import { patiently, withinMs } from './patience.ts'
 
 export const root = fileURLToPath(new URL('../..', import.meta.url))
 export const cliFile = join(root, 'dist/cli.js')
@@ -17,6 +17,14 @@ export function childEnv(env: Env): NodeJS.ProcessEnv {
   return { PATH, HOME, TMPDIR, LANG, NODE_ENV: 'production', ...env }
 }
 
+/** The limits that a program has by itself, as much longer as this machine may be slower. */
+const limits: Env = {
+  DB_CONNECT_MS: patiently(1000),
+  DB_STATEMENT_MS: patiently(2000),
+  DB_REQUEST_MS: patiently(8000),
+  FILES_MS: patiently(1500)
+}
+
 /** What web servers of tests are told, unless a test says otherwise. */
 export const serverEnv: Env = {
   HOST: '127.0.0.1',
@@ -24,7 +32,8 @@ export const serverEnv: Env = {
   TRUST_PROXY: '127.0.0.1',
   DRAIN_MS: '0',
   // Browsers and programs of a test all come from one address.
-  SIGNUP_LIMIT: '10000'
+  SIGNUP_LIMIT: '10000',
+  ...limits
 }
 
 const children = new Set<ChildProcess>()
@@ -49,7 +58,7 @@ export interface CliResult {
 /** Runs `carrinho` to its end. Standard input is empty unless given; `program` is another build's. */
 export async function cli(args: string[], env: Env = {}, stdin = '', program = cliFile): Promise<CliResult> {
   assert.ok(!isFast, 'a test that starts a command is to say so: ownProcess')
-  const child = track(spawn(process.execPath, [program, ...args], { env: childEnv(env) }))
+  const child = track(spawn(process.execPath, [program, ...args], { env: childEnv({ ...limits, ...env }) }))
   const result: CliResult = { code: null, stdout: '', stderr: '' }
   child.stdout?.on('data', chunk => {
     result.stdout += chunk

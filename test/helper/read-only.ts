@@ -18,7 +18,7 @@ const PAGES = [
     '/conta',
     '/conta/copia.json',
     '/conta/tokens',
-    '/sugestoes',
+    '/carrinho/habituais',
     '/lojas',
     '/procurar?q=leite'
   ],

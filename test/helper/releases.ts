@@ -1,5 +1,8 @@
-import { cp, readFile, symlink, writeFile } from 'node:fs/promises'
+import { execFile, spawnSync } from 'node:child_process'
+import { existsSync } from 'node:fs'
+import { cp, mkdir, readFile, symlink, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { promisify } from 'node:util'
 import { root } from './processes.ts'
 import { type Scope, tempFolder } from './scope.ts'
 
@@ -24,3 +27,19 @@ export async function otherRelease(
   }
   return join(folder, 'dist/cli.js')
 }
+
+/** The program of an earlier release: its commit checked out and installed, once on a machine, as that takes a minute. */
+export async function earlierRelease(commit: string): Promise<string> {
+  const folder = join(root, 'node_modules/.cache/carrinho', commit)
+  const program = join(folder, 'dist/cli.js')
+  if (existsSync(program)) return program
+  await mkdir(folder, { recursive: true })
+  const run = promisify(execFile)
+  await run('sh', ['-c', `git archive ${commit} | tar -x -C '${folder}'`], { cwd: root })
+  await run('npm', ['install', '--no-audit', '--no-fund', '--no-save'], { cwd: folder, maxBuffer: 2 ** 26 })
+  return program
+}
+
+/** Why an earlier release cannot be started here; undefined when it can. */
+export const skipWithout = (commit: string): string | undefined =>
+  spawnSync('git', ['cat-file', '-e', commit], { cwd: root }).status === 0 ? undefined : 'its commit was not cloned'

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
-import { findTags, visibleText } from './html.ts'
+import { readForms } from '../../lab/workload/forms.ts'
+import { type Attributes, findTags, visibleText } from './html.ts'
 import type { Scope } from './scope.ts'
 import type { Site } from './servers.ts'
 import { type Client, signedIn } from './visitors.ts'
@@ -25,7 +26,9 @@ export async function rowForm(client: Client, ...[path, ...ticked]: string[]): P
   const [form = ''] = /<form id="items"[\s\S]*?<\/form>/.exec(text) ?? []
   const inputs = findTags(form, 'input')
   const hidden = inputs.filter(({ type }) => type === 'hidden')
-  const boxes = inputs.filter(box => box.type === 'checkbox' && ticked.includes(box['aria-label'] ?? ''))
+  const isTicked = ({ type, 'aria-label': label = '' }: Attributes) =>
+    type === 'checkbox' && ticked.some(name => label === name || label.startsWith(`${name}, `))
+  const boxes = inputs.filter(isTicked)
   return [...hidden, ...boxes].map(({ name = '', value = '' }) => [name, value])
 }
 export const press = async (client: Client, path: string, form: [string, string][]) => {
@@ -42,6 +45,16 @@ export async function undo(client: Client): Promise<string> {
   assert.ok(button, 'there is something to take back')
   await press(client, '/carrinho/anular', [...fields, [button.name ?? '', button.value ?? '']])
   return visibleText((await client.get('/carrinho/')).text)
+}
+
+/** Presses the other button of the last page's message, which has to say this. */
+export async function pressOffer(client: Client, text: string): Promise<void> {
+  const form = readForms(client.page, true).find(({ action }) => /\/(?:mais|quantidade)$/.test(action))
+  assert.ok(form, visibleText(client.page))
+  const says = new RegExp(`name="(?:linhas|step)"[^>]*>${text}</button>`)
+  assert.match(client.page, says)
+  const pressed = form.press({}, form.buttons[0])
+  await press(client, pressed.path, Object.entries(pressed.form) as [string, string][])
 }
 
 /** The number of the one list beside the first. */

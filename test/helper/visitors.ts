@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { randomBytes, randomInt } from 'node:crypto'
 import http from 'node:http'
 import https from 'node:https'
-import { type PageForm, readForms } from '../../lab/workload/forms.ts'
+import { formsOfList, type PageForm, readForms } from '../../lab/workload/forms.ts'
 import { findInput, findTags, visibleText } from './html.ts'
 import { type Reply, type RequestOptions, request, type SentHeaders } from './requests.ts'
 import { defer, type Scope } from './scope.ts'
@@ -178,7 +178,7 @@ export class Client {
   }
 }
 
-/** Each is on the list once, and was added to once: what the page sends twice is no second row, but a larger quantity. */
+/** Each is on the list once, and was added to once. */
 export function assertAddedOnce(items: Item[], quantity: number): void {
   const wrong = items.filter(({ quantidade }) => quantidade !== quantity)
   assert.deepEqual(wrong, [], 'added twice')
@@ -202,7 +202,7 @@ const typedFields = ({ tipo = 'Laranjas', quantidade = 5, local = 'Mercado' }: P
 
 /** Of the page that was read last, as it is once its scripts have run. */
 const findForm = (client: Client, id: 'add' | 'quick'): PageForm | undefined =>
-  readForms(client.page, true).find(form => form.id === id)
+  formsOfList(client.page, true).find(form => form.id === id)
 
 function getForm(client: Client, id: 'add' | 'quick'): PageForm {
   return findForm(client, id) ?? assert.fail(`the page that was read last has no form "${id}"`)
@@ -212,21 +212,15 @@ function getForm(client: Client, id: 'add' | 'quick'): PageForm {
 const filledIn = (form: PageForm, typed: Record<string, string> = {}) =>
   form.press(typed).form as Record<string, string>
 
-/**
- * What the list's page sends for one item in fields. It asks for quantities to be added up: what is there by that name, unit and
- * shop becomes more.
- */
+/** What is sent for one item with a field for each thing. What is to buy already, by that name, unit and shop, stays as it is. */
 export const additionForm = (client: Client, item: Partial<Item> = {}): Record<string, string> =>
   filledIn(getForm(client, 'add'), typedFields(item))
 
-/** What the list's page sends for items as one writes them, a line each. They are added up, too. */
+/** What the list's page sends for items as one writes them, a line each. */
 export const quickForm = (client: Client, entry: string): Record<string, string> =>
   filledIn(getForm(client, 'quick'), { entry })
 
-/**
- * What the first releases' form sent, and programs still send. It does not ask for quantities to be added up, so that each
- * addition is a row of its own.
- */
+/** What the first releases' form sent, and programs still send. Each addition is a row of its own: one that is done twice is seen. */
 export function firstReleasesForm(client: Client, item: Partial<Item> = {}): Record<string, string> {
   const { csrf_token = '', operation = '' } = additionForm(client)
   return { csrf_token, operation, ...typedFields(item) }

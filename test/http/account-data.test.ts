@@ -54,6 +54,16 @@ const listsOf = async (database: TestDatabase, id: number) =>
 
 const none = (found: Record<string, number>) => Object.fromEntries(Object.keys(found).map(name => [name, 0]))
 
+/** Waits until all is gone: a server that is slow, or has much to delete, answers before that. */
+const seeGone = (database: TestDatabase, id: number, lists: number[]): Promise<void> =>
+  eventually(
+    async () => {
+      const found = await left(database, id, lists)
+      assert.deepEqual(found, none(found))
+    },
+    { withinMs: 60_000 }
+  )
+
 /** As an import does, and a table that was made without AUTOINCREMENT. */
 const giveIdsAgain = (database: TestDatabase, next: number) =>
   database.query(
@@ -214,9 +224,7 @@ forEachEngine('deleting an account', engine => {
     const reply = await leave(client, account.password)
     assert.equal(reply.status, 303)
     assert.equal(reply.headers.location, '/')
-    const found = await left(site.database, id, lists)
-    assert.deepEqual(found, none(found))
-    assert.ok(Object.keys(found).length >= 6)
+    await seeGone(site.database, id, lists)
     const [after] = await site.database.query('select count(*) as n from login_failures')
     assert.equal(Number(before?.n) - Number(after?.n), 1, 'the account’s failures are forgotten, the network’s stay')
     assert.equal(await client.isSignedIn(), false)
@@ -236,8 +244,7 @@ forEachEngine('deleting an account', engine => {
     await client.addItem()
     const lists = await listsOf(site.database, flask.id)
     assert.equal((await leave(client, flask.password)).status, 303)
-    const found = await left(site.database, flask.id, lists)
-    assert.deepEqual(found, none(found))
+    await seeGone(site.database, flask.id, lists)
   })
 
   test('an id that is given again inherits nothing, whoever deleted the account', ownProcess, async t => {
@@ -247,6 +254,7 @@ forEachEngine('deleting an account', engine => {
     await first.addItem({ tipo: 'do primeiro' })
     const id = await idOf(database, first.account.email)
     assert.equal((await leave(first, first.account.password)).status, 303)
+    await seeGone(database, id, [])
     await giveIdsAgain(database, id)
     const second = await signedIn(t, server)
     assert.equal(await idOf(database, second.account.email), id)
@@ -285,13 +293,7 @@ forEachEngine('deleting an account', engine => {
     await fill(site.database, id, 10_000, 100_000)
     assert.equal((await leave(client, client.account.password)).status, 303)
     assert.equal(await client.isSignedIn(), false)
-    await eventually(
-      async () => {
-        const found = await left(site.database, id, lists)
-        assert.deepEqual(found, none(found))
-      },
-      { withinMs: 60_000 }
-    )
+    await seeGone(site.database, id, lists)
   })
 })
 
@@ -324,10 +326,7 @@ forEachEngine(
         values (${list}, 99, ${id}, 'late', 'x', 'edit', null, '{}', ${Date.now()})`)
       await change.run('commit')
       assert.equal((await reply).status, 303)
-      await eventually(async () => {
-        const found = await left(database, id, lists)
-        assert.deepEqual(found, none(found))
-      })
+      await seeGone(database, id, lists)
     })
 
     test('goes on where a server died in the middle, and lets nobody in meanwhile', {

@@ -120,6 +120,22 @@ forEachEngine('the name and the e-mail', engine => {
     assert.ok(text.includes(client.account.email) && text.includes(client.account.name))
   })
 
+  test('are asked about before a mistyped e-mail takes the place of one that works', async t => {
+    const client = await signedIn(t, site.server)
+    const { password, email: former } = client.account
+    const email = `${former.split('@')[0]}@gmial.com`
+    const asked = await change(client, { email, password, ask: '1' })
+    assert.equal(asked.status, 400)
+    const meant = email.replace('gmial', 'gmail')
+    const answers = findTags(asked.text, 'button').filter(({ name }) => name === 'sure')
+    assert.deepEqual(
+      answers.map(({ value }) => value),
+      [meant, email]
+    )
+    assert.equal((await change(client, { email, password, sure: meant })).status, 303)
+    await new Client(t, site.server).login({ email: meant, password })
+  })
+
   test('an account of another application changes its own, also where its e-mail is none', async t => {
     const flask = await flaskAccount(site.database)
     await site.database.query(`update clientes set email = 'lia' where id_cliente = ${flask.id}`)

@@ -1,9 +1,11 @@
 import assert from 'node:assert/strict'
 import { pbkdf2Sync } from 'node:crypto'
 import { test } from 'node:test'
+import { translator } from '../../src/i18n/index.ts'
 import {
   Client,
   findInput,
+  findTags,
   forEachEngine,
   freshDatabase,
   newAccount,
@@ -208,6 +210,40 @@ forEachEngine('accounts', engine => {
     }
   })
 
+  test('whoever signs up with an email that looks mistyped is asked first, and has a button for either', async t => {
+    const tag = newAccount().email.split('@')[0]
+    for (const [answer, kept] of [
+      [`${tag}.a@gmail.com`, `${tag}.a@gmail`],
+      [`${tag}.b@gmail`, `${tag}.b@gmail`]
+    ] as const) {
+      const client = new Client(t, site.server)
+      await client.get('/signup')
+      const account = { ...newAccount(), email: kept }
+      const asked = await client.post('/signup', { ...account, ask: '1' })
+      assert.equal(asked.status, 400)
+      assert.equal(await client.isSignedIn(), false)
+      const buttons = findTags(asked.text, 'button')
+      const answers = buttons.filter(({ name }) => name === 'sure').map(({ value }) => value)
+      assert.deepEqual(answers, [`${kept}.com`, kept])
+      const [, form = ''] = asked.text.split(`action="/signup"`)
+      assert.equal(findTags(form, 'button')[0]?.name, 'ask', 'what the Enter key presses')
+      assert.equal((await client.post('/signup', { ...account, sure: answer })).status, 303)
+      await new Client(t, site.server).login({ ...account, email: answer })
+    }
+  })
+
+  test('a program, or a page from before an upgrade, signs up with any email', async t => {
+    const client = new Client(t, site.server)
+    await client.get('/signup')
+    const account = { ...newAccount(), email: `${newAccount().email.split('@')[0]}@localhost` }
+    assert.equal((await client.post('/signup', account)).status, 303)
+  })
+
+  test('the login says what to do with a forgotten password', async t => {
+    const { text } = await new Client(t, site.server).get('/login')
+    assert.ok(visibleText(text).includes(translator('pt')('login.forgotten')))
+  })
+
   test('a change of password needs the current one, and the new one twice', async t => {
     const client = await signedIn(t, site.server)
     const { password } = client.account
@@ -220,7 +256,8 @@ forEachEngine('accounts', engine => {
       await client.get('/conta')
       const reply = await client.post('/conta/password', { ...form })
       assert.equal(reply.status, 400, field)
-      assert.equal(findInput(reply.text, field)?.['aria-invalid'], 'true', field)
+      const input = findTags(reply.text, 'input').find(({ id }) => id === `f-${field}`)
+      assert.equal(input?.['aria-invalid'], 'true', field)
       assert.ok(!reply.text.includes(fresh), 'a password is never sent back')
     }
     await client.get('/conta')
@@ -230,6 +267,36 @@ forEachEngine('accounts', engine => {
     const other = new Client(t, site.server)
     assert.notEqual((await other.tryLogin(client.account)).status, 303)
     await other.login({ ...client.account, password: fresh })
+  })
+
+  test('the account’s page has its forms in closed sections that say what is there, and opens the one that was refused', async t => {
+    const client = await signedIn(t, site.server)
+    await new Client(t, site.server).login(client.account)
+    const sections = (html: string) => findTags(html, 'details').map(({ open }) => open !== undefined)
+    const { text } = await client.get('/conta')
+    assert.deepEqual(sections(text), [false, false, false, false])
+    const shown = [...text.matchAll(/<summary>(.*?)<\/summary>/gs)].map(([, inside = '']) => visibleText(inside))
+    assert.ok(shown[0]?.includes(`${client.account.name} · ${client.account.email}`))
+    assert.ok(shown[2]?.includes(translator('pt')('account.sessions.count', { count: 2 })))
+    for (const [index, path] of ['identidade', 'password', 'sessoes'].entries()) {
+      await client.get('/conta')
+      const refused = await client.post(`/conta/${path}`, { password: '' })
+      assert.equal(refused.status, 400)
+      assert.deepEqual(
+        sections(refused.text),
+        [0, 1, 2, 3].map(section => section === index),
+        path
+      )
+    }
+  })
+
+  test('who signs out does so at the end of the account’s page', async t => {
+    const client = await signedIn(t, site.server)
+    const { text } = await client.get('/conta')
+    const [, main = ''] = text.split('<main')
+    assert.ok(findTags(main, 'form').some(({ action }) => action === '/logout'))
+    assert.equal((await client.post('/logout', {})).status, 303)
+    assert.equal(await client.isSignedIn(), false)
   })
 
   test('a change of password ends the other sessions', async t => {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { Client, forEachEngine, request, sharedSite, signedIn, tokenFor } from '../helper.ts'
+import { Client, findTags, forEachEngine, request, sharedSite, signedIn, tokenFor } from '../helper.ts'
 
 forEachEngine(
   'an address',
@@ -15,7 +15,7 @@ forEachEngine(
         '/listas',
         '/conta',
         '/lojas',
-        '/sugestoes',
+        '/carrinho/habituais',
         '/servidor',
         '/health',
         '/whoami'
@@ -47,7 +47,8 @@ forEachEngine(
       const { status, headers } = await client.get(known)
       assert.equal(status, 302)
       const [page = '', id = ''] = String(headers.location).split('#')
-      assert.match((await client.get(page)).text, new RegExp(`id="${id}"`))
+      const section = findTags((await client.get(page)).text, 'details').find(it => it.id === id)
+      assert.equal(section?.open, '', 'its section is open')
       const visitor = new Client(t, site.server)
       assert.equal((await visitor.get(known)).headers.location, `/login?next=${encodeURIComponent(known)}`)
     })

@@ -93,7 +93,7 @@ forEachEngine('the rows of a list, without scripts, where one has to log in', en
           assert.equal(asked.status, 200, action)
           const shown = visibleText(asked.text)
           assert.ok(shown.includes(t('pending.title')) && shown.includes('Leite') && !shown.includes('Pão'), shown)
-          assert.match(shown, /Sal[^.]*sai do cesto/)
+          assert.match(shown, /Sal[^.]*volta à lista/)
           assert.deepEqual(await tickedOn(client, path), ['Sal'], 'nothing is done yet')
           const saved = await press(client, `${path}marcar`, formIn(asked.text))
           const back = String(saved.headers.location)

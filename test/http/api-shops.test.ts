@@ -1,7 +1,16 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { test } from 'node:test'
-import { anyVersion, apiSite, assertProblem, forEachEngine, Program, type Reply, startServer } from '../helper.ts'
+import {
+  anyVersion,
+  apiSite,
+  assertProblem,
+  forEachEngine,
+  manyRows,
+  Program,
+  type Reply,
+  startServer
+} from '../helper.ts'
 
 interface ShopOrder {
   version: number
@@ -158,7 +167,7 @@ forEachEngine('the order of shops by the API', engine => {
     }
   })
 
-  test('is answered with no more names than can be sent back, and no others', async t => {
+  test('is answered with no more names than can be sent back, and no others', manyRows, async t => {
     const sendBack = async (program: Program, path: string, field: 'shops' | 'items', most: number) => {
       const order = jsonIn<Record<string, string[]> & { version: number }>(await program.get(path))
       const names = order[field] ?? []

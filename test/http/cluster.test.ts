@@ -29,7 +29,7 @@ describe('the page for demonstrations', () => {
       for (const words of [
         say('cluster.title'),
         say('cluster.noScript'),
-        say('cluster.again'),
+        say('server.again'),
         say('cluster.js.noSession'),
         site.server.name,
         String(headers['x-database-node'])
@@ -88,20 +88,23 @@ describe('the page for demonstrations', () => {
     assert.ok(!page.includes(client.account.email), 'an audience need not read it')
   })
 
-  test('is linked from every page', async t => {
+  test('is linked from every page that ends with who answered, and from no other', ownProcess, async t => {
     const client = await signedIn(t, site.server)
-    for (const path of ['/', '/carrinho/', '/servidor', '/nowhere']) {
-      const { text } = await client.get(path)
-      assert.ok(
-        findTags(text, 'a').some(({ href }) => href === '/cluster'),
-        path
-      )
+    const shown = await startServer(t, { ...site.database.env, SERVER_LINE: 'on' })
+    for (const path of ['/', '/carrinho/', '/listas/', '/nowhere']) {
+      client.moveTo(site.server)
+      const links = async () => findTags((await client.get(path)).text, 'a').map(({ href }) => href)
+      assert.ok(!(await links()).includes('/cluster'), path)
+      assert.ok(!client.page.includes(site.server.name), path)
+      client.moveTo(shown)
+      assert.ok((await links()).includes('/cluster'), path)
+      assert.ok(client.page.includes(shown.name), path)
     }
   })
 
   test('does not exist where it is off, and nothing links to it', ownProcess, async t => {
     const client = await signedIn(t, site.server)
-    client.moveTo(await startServer(t, { ...site.database.env, CLUSTER_PAGE: 'off' }))
+    client.moveTo(await startServer(t, { ...site.database.env, CLUSTER_PAGE: 'off', SERVER_LINE: 'on' }))
     assert.equal((await client.get('/cluster')).status, 404)
     assert.equal((await client.getJson('/cluster')).status, 404)
     for (const path of ['/', '/carrinho/', '/cluster']) {

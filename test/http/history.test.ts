@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { translator } from '../../src/i18n/index.ts'
 import { ownList } from '../../src/lists/access.ts'
 import { Client, findTags, forEachEngine, sharedSite, signedIn, visibleText } from '../helper.ts'
 
@@ -71,13 +72,13 @@ forEachEngine('the history of a list', engine => {
       changes.map(({ text }) => text),
       [
         'Apagou «Pão».',
-        'Não mudou nada: já estava assim.',
-        'Pôs outra vez por comprar «Pão».',
-        'Mudou «Laranjas» (quantidade: 3 → 3 kg; nome: Laranjas → Laranjas doces; loja: Mercado → Praça).',
-        'Mudou «Laranjas» (quantidade: 2 → 3).',
+        'Sem alterações.',
+        'Devolveu «Pão» à lista.',
+        'Editou «Laranjas» (quantidade: 3 → 3 kg; nome: Laranjas → Laranjas doces; loja: Mercado → Praça).',
+        'Editou «Laranjas» (quantidade: 2 → 3).',
         'Pôs no cesto «Pão».',
-        'Juntou «Pão».',
-        'Juntou «Laranjas (2)».'
+        'Adicionou «Pão».',
+        'Adicionou «Laranjas (2)».'
       ]
     )
     for (const change of changes) {
@@ -100,6 +101,35 @@ forEachEngine('the history of a list', engine => {
     }
   })
 
+  test('tells people of ticks in a row in one line, whose undo takes back all of them, and not of what changed nothing', async t => {
+    const client = await signedIn(t, site.server)
+    const where = ownList(await idOf(client))
+    const { carts, begin } = await rules(t)
+    for (const tipo of ['Arroz', 'Leite', 'Pão', 'Sal']) await client.addItem({ tipo })
+    const ids = (await client.items()).map(({ id }) => Number(id))
+    for (const id of ids) await carts.tick(begin(), where, { done: [id] })
+    await carts.tick(begin(), where, { done: ids })
+    const linesIn = (html: string) => html.split('<li id="c-').slice(1)
+    const { text } = await client.get('/carrinho/historico')
+    const lines = linesIn(text)
+    assert.equal(lines.length, 5, 'four additions, and the ticks')
+    const [ticks = ''] = lines
+    assert.match(visibleText(ticks), /4 artigos/)
+    const [link] = findTags(ticks, 'a')
+    assert.equal(link?.href, '/carrinho/historico/8', 'the sentence leads to the list at that moment')
+    const [button] = findTags(ticks, 'button')
+    assert.match(button?.['aria-label'] ?? '', /^Anular: .*4 artigos/, 'it says what is undone')
+    assert.doesNotMatch(visibleText(text), /altera[^ ]+ \d/i, 'no numbers of versions')
+    assert.equal(findTags(text, 'h2').filter(({ hidden }) => hidden === undefined).length, 1, 'a heading a day')
+    const form = { operation: client.hidden('operation') ?? '', from: button?.value ?? '' }
+    assert.equal((await client.post('/carrinho/historico/8/anular', form)).status, 303)
+    const open = (await client.items()) as unknown as { done: boolean }[]
+    assert.ok(open.every(({ done }) => !done))
+    const [undo = '', undone = ''] = linesIn((await client.get('/carrinho/historico')).text)
+    assert.match(visibleText(undo), /Anulou: .*4 artigos/)
+    assert.match(undone, /class="undone"/)
+  })
+
   test('shows the list as it was after any change, and before the first', async t => {
     const client = await signedIn(t, site.server)
     for (const tipo of ['um', 'dois', 'três']) await client.addItem({ tipo })
@@ -115,7 +145,7 @@ forEachEngine('the history of a list', engine => {
     assert.deepEqual(await at(3), ['dois', 'três', 'um'])
     assert.deepEqual(await at(4), ['três', 'um'])
     const page = await client.get('/carrinho/historico/2')
-    assert.match(visibleText(page.text), /Depois da alteração 2.*um/)
+    assert.match(visibleText(page.text), /dois.*um/)
     assert.ok(findTags(page.text, 'form').some(({ action }) => action === '/carrinho/historico/2/repor'))
     const now = await client.get('/carrinho/historico/4')
     assert.ok(!findTags(now.text, 'form').some(({ action }) => action?.endsWith('/repor')))
@@ -130,7 +160,7 @@ forEachEngine('the history of a list', engine => {
     assert.equal((await press(client, '2/anular')).status, 303)
     assert.deepEqual(await names(client), ['fica'])
     let { changes } = await read(client)
-    assert.equal(changes[0]?.text, 'Anulou a alteração 2.')
+    assert.match(changes[0]?.text ?? '', /^Anulou: .*«sai/)
     assert.deepEqual([changes[1]?.undoneBy, changes[1]?.canUndo], [3, false])
     const again = await press(client, '2/anular')
     assert.equal(again.headers.location, '/carrinho/historico')
@@ -139,6 +169,9 @@ forEachEngine('the history of a list', engine => {
     assert.deepEqual(await names(client), ['fica', 'sai'])
     changes = (await read(client)).changes
     assert.equal(changes.find(({ version }) => version === 2)?.canUndo, true)
+    assert.equal(changes[0]?.text, 'Outra vez: Adicionou «sai (5)».')
+    assert.equal((await press(client, '4/anular')).status, 303)
+    assert.equal((await read(client)).changes[0]?.text, 'Anulou: Adicionou «sai (5)».')
   })
 
   test('a change that something was built on later, or that is too old, stays, and the page says why', async t => {
@@ -150,7 +183,10 @@ forEachEngine('the history of a list', engine => {
     await carts.edit(begin(), where, Number(milk?.id), { shop: { value: 'um' } })
     await carts.edit(begin(), where, Number(milk?.id), { shop: { value: 'dois' } })
     await press(client, '2/anular')
-    assert.match(visibleText((await client.get('/carrinho/historico')).text), /Entretanto mudou-se outra coisa/)
+    assert.match(
+      visibleText((await client.get('/carrinho/historico')).text),
+      /Nada foi anulado: o artigo foi alterado outra vez/
+    )
     const [list] = await site.database.query(`select id from lists where first_of = ${where.ownerId}`)
     const monthAgo = Date.now() - 31 * 24 * 60 * 60_000
     await site.database.query(`update changes set at = ${monthAgo} where list_id = ${list?.id} and version = 3`)
@@ -172,7 +208,7 @@ forEachEngine('the history of a list', engine => {
     }
     assert.deepEqual(await names(client), ['dois', 'um'])
     const [latest] = await texts(client)
-    assert.equal(latest, 'Pôs a lista como estava depois da alteração 2.')
+    assert.equal(latest, translator('pt')('history.restoredVersion'))
     assert.equal((await read(client)).version, 5, 'sent twice, done once')
     assert.equal((await press(client, '5/anular')).status, 303)
     assert.deepEqual(await names(client), ['dois', 'três'])

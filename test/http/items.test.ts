@@ -59,14 +59,14 @@ forEachEngine('the list', engine => {
 
   test('sending a form twice adds once', async t => {
     const client = await signedIn(t, site.server)
-    const form = itemForm(client)
+    const form = firstReleasesForm(client)
     for (let time = 1; time <= 3; time++) assert.equal((await client.post('/carrinho/', form)).status, 303)
     assert.equal((await client.items()).length, 1)
   })
 
   test('a double click, both at the same moment, adds once', async t => {
     const client = await signedIn(t, site.server)
-    const form = itemForm(client)
+    const form = firstReleasesForm(client)
     const replies = await Promise.all([1, 2, 3, 4].map(() => client.post('/carrinho/', form)))
     assert.deepEqual(
       replies.map(reply => reply.status),
@@ -75,16 +75,17 @@ forEachEngine('the list', engine => {
     assert.equal((await client.items()).length, 1)
   })
 
-  test('every page brings a new operation, so that more of the same can be wanted', async t => {
+  test('every page brings a new operation, so that the same can be added once it is gone', async t => {
     const client = await signedIn(t, site.server)
     const first = client.hidden('operation')
     await client.addItem({ tipo: 'Ovos', quantidade: 6 })
     await client.get('/carrinho/')
     assert.notEqual(client.hidden('operation'), first)
+    await client.postJson('/apagar_artigo', { id: (await client.items())[0]?.id })
     await client.addItem({ tipo: 'Ovos', quantidade: 6 })
     assert.deepEqual(
       (await client.items()).map(({ tipo, quantidade }) => [tipo, quantidade]),
-      [['Ovos', 12]]
+      [['Ovos', 6]]
     )
   })
 
@@ -135,12 +136,12 @@ forEachEngine('the list', engine => {
 
   test('without an operation a write works, unprotected from repetition', async t => {
     const client = await signedIn(t, site.server)
-    const { operation, ...form } = itemForm(client)
+    const { operation, ...form } = firstReleasesForm(client)
     assert.ok(operation)
     for (let time = 1; time <= 2; time++) assert.equal((await client.postRaw('/carrinho/', form)).status, 303)
     assert.deepEqual(
       (await client.items()).map(({ quantidade }) => quantidade),
-      [10]
+      [5, 5]
     )
   })
 
@@ -152,12 +153,12 @@ forEachEngine('the list', engine => {
     }
   })
 
-  test('an item is deleted by its button, and by a program', async t => {
+  test('an item is deleted by the guide’s form, and by a program', async t => {
     const client = await signedIn(t, site.server)
     await client.addItem({ tipo: 'Uvas' })
     await client.addItem({ tipo: 'Figos' })
     const page = await client.get('/carrinho/')
-    const buttons = findTags(page.text, 'button').filter(button => button.name === 'id')
+    const buttons = findTags(page.text, 'button').filter(button => button.name === 'artigo')
     assert.equal(buttons.length, 2)
     const reply = await client.post('/apagar_artigo', { id: buttons[0]?.value ?? '' })
     assert.equal(reply.status, 303)
@@ -282,7 +283,7 @@ forEachEngine('the list', engine => {
     const { text: html } = await client.get('/carrinho/')
     assert.ok(!html.includes('<script>alert(1)'))
     assert.ok(!html.includes('<img src=x'))
-    const cells = [...html.matchAll(/<a class="i"[^>]*>([\s\S]*?)<\/a>/g)].map(([, cell = '']) => cell)
+    const cells = [...html.matchAll(/<span class="i">([\s\S]*?)<\/span>/g)].map(([, cell = '']) => cell)
     // What is bought in two shops, as their names have a comma between them, is under both.
     const shown = new Set(cells.map(cell => visibleText(cell).trim()))
     assert.deepEqual([...shown].sort(), texts.map(each => each.replace(/\s+/g, ' ')).sort())
@@ -313,7 +314,7 @@ forEachEngine('the list', engine => {
       ['en', 'Note (optional)'],
       ['es', 'Nota (opcional)']
     ] as const) {
-      const page = await client.get('/carrinho/', { 'accept-language': lang })
+      const page = await client.get('/carrinho/novo', { 'accept-language': lang })
       assert.ok(page.text.includes(`<label for="f-note">${label}</label>`), lang)
     }
   })
@@ -374,19 +375,11 @@ forEachEngine('the list', engine => {
   })
 
   const cases: [keyof typeof good, string][] = [
+    ...['', '   ', '\u00a0\u2003'].map((value): [keyof typeof good, string] => ['product_type', value]),
     ...(['product_type', 'local'] as const).flatMap(field =>
-      [
-        '',
-        '   ',
-        '\u00a0\u2003',
-        'x'.repeat(141),
-        'a\u0000b',
-        'a\u0007b',
-        'a\u001b[31m',
-        'a\nb',
-        'a\u007f',
-        'a\u0085b'
-      ].map((value): [keyof typeof good, string] => [field, value])
+      ['x'.repeat(141), 'a\u0000b', 'a\u0007b', 'a\u001b[31m', 'a\nb', 'a\u007f', 'a\u0085b'].map(
+        (value): [keyof typeof good, string] => [field, value]
+      )
     ),
     ...[
       '',
@@ -438,7 +431,7 @@ forEachEngine('the list', engine => {
     const client = await signedIn(t, site.server)
     const reply = await client.post(
       '/carrinho/',
-      itemForm(client, { product_type: '', quantity: '0', local: '' }),
+      itemForm(client, { product_type: '', quantity: '0', local: 'x'.repeat(141) }),
       json
     )
     const { fields } = reply.json() as { fields: Record<string, string> }

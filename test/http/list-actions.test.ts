@@ -100,7 +100,7 @@ forEachEngine('the rows of a list', engine => {
       string,
       unknown
     >
-    assert.match(String(gone.message), /«Sal» já não está nesta lista: passou entretanto para outra/)
+    assert.match(String(gone.message), /«Sal» já não está nesta lista: foi movido entretanto para outra/)
     assert.equal((await client.postJson('/carrinho/anular', { version: gone.removedBy })).status, 200)
     assert.ok(await rowOf(client, 'Sal'))
   })
@@ -117,7 +117,7 @@ forEachEngine('the rows of a list', engine => {
     const tooFew = await client.postJson('/carrinho/quantidade', { step: `${id}:-9000` })
     assert.equal(tooFew.status, 409)
     assert.equal((await rowOf(client, 'Leite'))?.thousandths, 9000)
-    assert.match(await undo(client), /Anulado|outra coisa/)
+    assert.match(await undo(client), /Anulado|Nada foi anulado/)
   })
 
   test('that are in the basket are cleared as they were seen: what was unticked meanwhile stays', async t => {
@@ -185,6 +185,23 @@ forEachEngine('the rows of a list', engine => {
     assert.deepEqual(new Set(left), new Set(parts.slice(1).flatMap(({ ticked }) => ticked)))
     assert.match(await undo(client), /Anulado/)
     assert.equal((await rows(client)).filter(({ done }) => done).length, 450)
+  })
+
+  test('are said to be as they are again after an undo', async t => {
+    const client = await listOf(t, 'Leite', 'Pão')
+    const [milk, bread] = [(await rowOf(client, 'Leite'))?.id, (await rowOf(client, 'Pão'))?.id]
+    const write = async (path: string, body: object) =>
+      (await client.postJson(`/carrinho/${path}`, body)).json() as { version: number; message: string }
+    for (const [path, body, said] of [
+      ['marcar', { done: [milk], open: [] }, '«Leite» voltou à lista.'],
+      ['marcar', { done: [milk, bread], open: [] }, '2 artigos estão como estavam antes.'],
+      ['quantidade', { step: `${milk}:1000` }, 'Leite: 2.'],
+      ['apagar', { id: milk }, '«Leite» voltou à lista.'],
+      ['', { entry: 'Sal' }, '«Sal» saiu da lista.']
+    ] as const) {
+      const { version } = await write(path, body)
+      assert.equal((await write('anular', { version })).message, `Anulado. ${said}`)
+    }
   })
 
   test('come back as they were when a deletion is taken back, once', async t => {

@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import type { Browser, Pressed } from '../../lab/workload/browser.ts'
+import { ItemPage, type Sending } from '../../lab/workload/list-page.ts'
 import { otherListOf, press, type Row, rowForm, rowOf, rows, undo, withItems } from '../helper/rows.ts'
-import { findInput, findTags, forEachEngine, type Scope, sharedSite, signedIn, visibleText } from '../helper.ts'
+import { type Client, findInput, forEachEngine, type Scope, sharedSite, signedIn, visibleText } from '../helper.ts'
 
 forEachEngine('the rows of a list, without scripts', engine => {
   const site = sharedSite(engine)
@@ -37,40 +39,44 @@ forEachEngine('the rows of a list, without scripts', engine => {
     )
   })
 
-  test('an addition without a word is refused at the one field, and at the separate fields if anything is in these', async t => {
+  test('an item’s quantity saves the boxes, and leads to its page, where it is counted and deleted', async t => {
+    const client = await listOf(t, 'Leite', 'Pão')
+    const id = String((await rowOf(client, 'Leite'))?.id)
+    for (const boxes of [['Pão'], ['Pão']]) {
+      const form = await rowForm(client, '/carrinho/', ...boxes)
+      const { headers } = await press(client, '/carrinho/marcar', [...form, ['artigo', id]])
+      assert.equal(headers.location, `/carrinho/artigo/${id}`)
+    }
+    assert.equal((await rowOf(client, 'Pão'))?.done, true)
+    const item = async () => new ItemPage((await client.get(`/carrinho/artigo/${id}`)).text, { id })
+    for (const delta of [1000, 1000, -1000]) await pressSending(client, (await item()).adjust(delta))
+    assert.equal((await rowOf(client, 'Leite'))?.quantidade, 3)
+    await pressSending(client, (await item()).remove())
+    assert.deepEqual(
+      (await rows(client)).map(({ tipo }) => tipo),
+      ['Pão']
+    )
+  })
+
+  test('an addition without a word is refused at the field that was sent', async t => {
     const client = await listOf(t, 'Leite')
-    const nothing: [string, string][] = [
-      ['entry', ''],
-      ['product_type', ''],
-      ['quantity', '1'],
-      ['unit', ''],
-      ['local', ''],
-      ['note', '']
-    ]
-    const wrongAfter = async (typed: Record<string, string>) => {
-      const above = nothing.map(([name, value]): [string, string] => [name, typed[name] ?? value])
-      const { status, text } = await client.postRaw('/carrinho/', [...(await rowForm(client)), ...above])
+    for (const [typed, field] of [
+      [{ entry: '' }, 'entry'],
+      [{ product_type: '', quantity: '1', local: '' }, 'product_type']
+    ] as const) {
+      const refused = (await client.postJson('/carrinho/', typed)).json() as { fields: object }
+      assert.deepEqual(Object.keys(refused.fields), [field])
+      const { status, text } = await client.post('/carrinho/', { ...typed })
       assert.equal(status, 400)
-      return ['entry', 'product_type', 'local'].filter(name => new RegExp(`id="e-${name}">[^<]`).test(text))
+      assert.match(text, new RegExp(`id="e-${field}">[^<]`))
     }
-    assert.deepEqual(await wrongAfter({}), ['entry'])
-    assert.deepEqual(await wrongAfter({ quantity: '' }), ['entry'])
-    for (const typed of [{ note: 'fresco' }, { unit: 'kg' }, { quantity: '2' }] as Record<string, string>[]) {
-      assert.deepEqual(await wrongAfter(typed), ['product_type', 'local'])
-    }
-    assert.deepEqual(await wrongAfter({ local: 'Lidl' }), ['product_type'])
-    // The guide's fields alone, as its own pages and programs send them.
-    const guide = await client.postJson('/carrinho/', { product_type: '', quantity: '1', local: '' })
-    assert.deepEqual(Object.keys((guide.json() as { fields: object }).fields), ['product_type', 'local'])
-    const one = await client.postJson('/carrinho/', { entry: '' })
-    assert.deepEqual(Object.keys((one.json() as { fields: object }).fields), ['entry'])
     assert.deepEqual(
       (await rows(client)).map(({ tipo }) => tipo),
       ['Leite']
     )
   })
 
-  test('save their boxes, also of another list, by the site’s own buttons: language, log-out and undo', async t => {
+  test('save their boxes, also of another list, by the buttons that choose a language and log out on pages of release 0.3', async t => {
     const client = await listOf(t, 'Leite', 'Pão')
     await client.get('/listas/')
     await client.post('/listas/', { name: 'Festa', operation: client.hidden('operation') ?? '' })
@@ -85,10 +91,6 @@ forEachEngine('the rows of a list, without scripts', engine => {
       ['/carrinho/', 'Leite'],
       [other, 'bolo']
     ] as const) {
-      const { text } = await client.get(path)
-      const buttons = findTags(text, 'button').filter(({ form, name }) => form === 'items' && name === 'lang')
-      const english = buttons.find(({ value }) => value === 'en')
-      assert.equal(english?.formaction, `${path}idioma`)
       const form = [...(await rowForm(client, path, name)), ['entry', '2 kg arroz'], ['lang', 'en']] as [
         string,
         string
@@ -110,18 +112,6 @@ forEachEngine('the rows of a list, without scripts', engine => {
     const stranger = await signedIn(t, site.server)
     await stranger.get('/carrinho/')
     assert.equal((await stranger.post(`${other}idioma`, { boxes: '1', was: '', lang: 'en' })).status, 303)
-
-    // Also where all is in the basket, and none where there is nothing to tick.
-    const alone = await listOf(t, 'Leite')
-    const sends = async () => {
-      const buttons = findTags((await alone.get('/carrinho/')).text, 'button')
-      return buttons.filter(({ form, name }) => form === 'items' && name === 'lang').length
-    }
-    assert.equal(await sends(), 3)
-    await press(alone, '/carrinho/marcar', await rowForm(alone, '/carrinho/', 'Leite'))
-    assert.equal(await sends(), 3)
-    await alone.postJson('/apagar_artigo', { id: (await rowOf(alone, 'Leite'))?.id })
-    assert.equal(await sends(), 0)
 
     const leaving = await rowForm(client, other, 'bolo', 'gelado')
     const left = await press(client, `${other}sair`, leaving)
@@ -181,7 +171,7 @@ forEachEngine('the rows of a list, without scripts', engine => {
     ])
   })
 
-  test('without scripts, both forms that add are sent by the buttons of either, and nothing that was written is lost', async t => {
+  test('without scripts, a page of release 0.3 sends both of its forms that add, and nothing that was written is lost', async t => {
     const client = await listOf(t, 'Leite')
     const fields = (type: string, quantity = '1'): [string, string][] => [
       ['product_type', type],
@@ -201,7 +191,7 @@ forEachEngine('the rows of a list, without scripts', engine => {
     ])
     assert.equal(wrong.status, 400)
     assert.equal(findInput(wrong.text, 'product_type')?.value, 'Ovos')
-    assert.match(wrong.text, /<textarea[^>]*>\s*arroz<\/textarea>/)
+    assert.equal(findInput(wrong.text, 'entry')?.value, 'arroz')
     assert.deepEqual(await types(), ['Leite', 'Pão', 'Sal', 'laranjas'])
     assert.equal((await rowOf(client, 'Leite'))?.done, true, 'its box was sent, too')
     // The Enter key on a box.
@@ -253,10 +243,7 @@ forEachEngine('the rows of a list, without scripts', engine => {
     const form = await rowForm(client, '/carrinho/', 'Leite')
     await client.postJson('/apagar_artigo', { id: milk?.id })
     await press(client, '/carrinho/quantidade', [...form, ['step', `${bread?.id}:1000`]])
-    assert.match(
-      visibleText((await client.get('/carrinho/')).text),
-      /«Pão»: agora 3. Outro que tinha marcado já não está/
-    )
+    assert.match(visibleText((await client.get('/carrinho/')).text), /Pão: 3. Outro que tinha marcado já não está/)
   })
 
   test('without scripts one comes back to the shop and the page that one was looking at', async t => {
@@ -269,3 +256,9 @@ forEachEngine('the rows of a list, without scripts', engine => {
     assert.equal(findInput(page, 'loja')?.value, 'Mercado')
   })
 })
+
+/** Sends it as this client, in place of the lab's browser. */
+async function pressSending(client: Client, sending: Sending | undefined): Promise<void> {
+  const post = async ({ path, form }: Pressed) => press(client, path, Object.entries(form) as [string, string][])
+  await (sending ?? assert.fail('the page does not offer it')).send({ post } as unknown as Browser)
+}

@@ -50,6 +50,21 @@ forEachEngine('lists', engine => {
     return client.post(path, { operation: client.hidden('operation') ?? '', ...form })
   }
 
+  test('one of what has no unit has no number beside its name, on any page', async t => {
+    const client = await signedIn(t, site.server)
+    await make(client, 'Festa')
+    await client.addItem({ tipo: 'Batatas', quantidade: 3, local: '' })
+    await client.addItem({ tipo: 'Sumo', quantidade: 1, local: '' })
+    for (const path of [
+      ...['/carrinho/', '/carrinho/mover', '/carrinho/imprimir', '/carrinho/historico', '/carrinho/historico/2'],
+      ...['/procurar?q=Batatas', '/procurar?q=Sumo']
+    ]) {
+      const seen = visibleText((await client.get(path)).text)
+      assert.match(seen, /Batatas \(?3|Sumo/, path)
+      assert.doesNotMatch(seen, /Sumo \(?1/, path)
+    }
+  })
+
   test('what was moved, copied or filled is taken back by the button beside its message', async t => {
     const client = await signedIn(t, site.server)
     const party = await make(client, 'Festa')
@@ -113,7 +128,7 @@ forEachEngine('lists', engine => {
       await client.post(`/listas/${id}/marcar`, { done: bread })
     ]) {
       assert.equal(stale.status, 404)
-      assert.match(visibleText(stale.text), /já não está aqui.*30 dias.*recupere-a/s, 'a tab that had it open is told')
+      assert.match(visibleText(stale.text), /já não está aqui.*30 dias.*recuperá-la/s, 'a tab that had it open is told')
       assert.ok(findTags(stale.text, 'a').some(({ href }) => href === '/listas/'))
     }
     const page = await client.get('/listas/')
@@ -179,7 +194,10 @@ forEachEngine('lists', engine => {
       const reply = await press(client, `/carrinho/${path}`)
       assert.equal(reply.status, 303)
       assert.equal(reply.headers.location, '/carrinho/opcoes')
-      assert.match(visibleText((await client.get('/carrinho/opcoes')).text), /primeira lista fica sempre/)
+      assert.match(
+        visibleText((await client.get('/carrinho/opcoes')).text),
+        /primeira lista não se pode arquivar nem apagar/
+      )
     }
     assert.equal((await press(client, '/carrinho/nome', { name: 'Semana' })).status, 303)
     const [first] = (await all(client)).lists
@@ -269,7 +287,7 @@ forEachEngine('lists', engine => {
       const filled = await client.post('/listas/encher', fields)
       assert.equal(filled.status, 303)
       const page = await client.get('/carrinho/')
-      assert.match(visibleText(page.text), /Juntaram-se 0 artigos à lista/)
+      assert.match(visibleText(page.text), /0 artigos adicionados à lista/)
       assert.doesNotMatch(page.text, /action="\/carrinho\/anular"/)
       const gone = { id: '999999', to: String(template), do: 'copiar', operation: `c${operation}` }
       await client.get(`/carrinho/mover?artigo=${salt}`)
@@ -302,6 +320,29 @@ forEachEngine('lists', engine => {
     }
     assert.deepEqual(await on(client, id), ['Sal'])
     assert.deepEqual(await client.items(), [])
+  })
+
+  test('the site’s navigation leads to the list that was open last, and marks no page but that which is open', async t => {
+    const client = await signedIn(t, site.server)
+    const id = await make(client, 'Festa')
+    const links = async (path: string) => {
+      const { text } = await client.get(path)
+      const nav = text.slice(text.indexOf('<nav'), text.indexOf('</nav>'))
+      return findTags(nav, 'a').map(({ href, 'aria-current': current }) => [href, current])
+    }
+    assert.deepEqual(await links(`/listas/${id}/`), [
+      [`/listas/${id}/`, 'page'],
+      ['/listas/', undefined],
+      ['/conta', undefined]
+    ])
+    assert.deepEqual(await links('/listas/'), [
+      ['/listas/ultima', undefined],
+      ['/listas/', 'page'],
+      ['/conta', undefined]
+    ])
+    for (const page of ['opcoes', 'historico', 'texto', 'partilhar', 'mover', 'imprimir']) {
+      assert.deepEqual((await links(`/listas/${id}/${page}`))[1], ['/listas/', undefined], page)
+    }
   })
 
   test('after the next login the list opens that was open last in this browser', async t => {

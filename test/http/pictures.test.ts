@@ -62,7 +62,7 @@ forEachEngine('pictures of an item', engine => {
     await addPhoto(client, id, await photo())
     const paths = photosOn((await client.get(page)).text)
     assert.equal(paths.length, 2)
-    assert.match(visibleText((await client.get('/carrinho/historico')).text), /Juntou uma fotografia a «iogurte»/)
+    assert.match(visibleText((await client.get('/carrinho/historico')).text), /Adicionou uma fotografia a «iogurte»/)
     assert.equal((await client.post('/carrinho/anular', { version: '3' })).status, 303)
     assert.deepEqual(photosOn((await client.get(page)).text), paths.slice(0, 1))
 
@@ -70,7 +70,7 @@ forEachEngine('pictures of an item', engine => {
     const removed = await client.post(`${page}/apagar`, { hash, operation: client.hidden('operation') ?? '' })
     assert.equal(removed.status, 303)
     assert.deepEqual(photosOn((await client.get(page)).text), [])
-    assert.match(visibleText((await client.get('/carrinho/historico')).text), /Tirou uma fotografia de «iogurte»/)
+    assert.match(visibleText((await client.get('/carrinho/historico')).text), /Apagou uma fotografia de «iogurte»/)
     await client.post('/carrinho/anular', { version: '5' })
     assert.deepEqual(photosOn((await client.get(page)).text), paths.slice(0, 1))
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { rowOf, rows, undo } from '../helper/rows.ts'
+import { pressOffer, rowOf, rows, undo } from '../helper/rows.ts'
 import {
   type Client,
   eventually,
@@ -28,9 +28,7 @@ forEachEngine('quick entry', engine => {
       { tipo: 'laranjas', thousandths: 1500, unit: 'kg', local: 'Pingo Doce' }
     )
     assert.equal(oranges?.quantidade, 2, 'the guide’s column is filled')
-    assert.ok(
-      visibleText((await client.get('/carrinho/')).text).includes('«laranjas» está na lista: 1,5 kg, Pingo Doce')
-    )
+    assert.ok(visibleText((await client.get('/carrinho/')).text).includes('Adicionado: laranjas, 1,5 kg, Pingo Doce.'))
     assert.equal((await write(client, '7up\nleite 0%\n3x ovos @Mercado')).status, 303)
     assert.deepEqual((await rows(client)).map(({ tipo }) => tipo).sort(), ['7up', 'laranjas', 'leite 0%', 'ovos'])
     const refused = await write(client, `manteiga\n@Lidl\n${'x'.repeat(141)}`)
@@ -64,9 +62,9 @@ forEachEngine('quick entry', engine => {
     const client = await signedIn(t, site.server)
     const flash = async () => visibleText((await client.get('/carrinho/')).text)
     await write(client, 'pão:\nleite @Lidl')
-    assert.match(await flash(), /«leite» está na lista: 1, Lidl. Ficou de fora: pão./)
+    assert.match(await flash(), /Adicionado: leite, Lidl. Ficou de fora: pão./)
     await write(client, '# Festa de anos\n## Lidl\nvelas\nbolo')
-    assert.match(await flash(), /2 artigos estão na lista. Ficou de fora: Festa de anos./)
+    assert.match(await flash(), /2 artigos adicionados. Ficou de fora: Festa de anos./)
     const { message } = (
       await client.postJson('/carrinho/', {
         entry: '[10:33, 18/12/2026] Ana: 2 kg batatas\n[10:34, 18/12/2026] Rui: mel'
@@ -74,7 +72,7 @@ forEachEngine('quick entry', engine => {
     ).json() as { message: string }
     assert.match(message, /Ficou de fora: Ana · Rui./)
     await write(client, 'Artigo\tQtd\tUnidade\tLoja\narroz\t2\tkg\tPingo Doce')
-    assert.match(await flash(), /«arroz» está na lista: 2 kg, Pingo Doce. Ficou de fora: Artigo Qtd Unidade Loja./)
+    assert.match(await flash(), /Adicionado: arroz, 2 kg, Pingo Doce. Ficou de fora: Artigo Qtd Unidade Loja./)
     assert.deepEqual((await rows(client)).map(({ tipo }) => tipo).sort(), [
       'arroz',
       'batatas',
@@ -95,8 +93,10 @@ forEachEngine('quick entry', engine => {
     await client.postJson('/apagar_artigo', { id: (await rows(client))[0]?.id })
     await write(client, '"19 Crimes"')
     await write(client, '19 crimes')
-    assert.match(await flash(), /«19 crimes» já estava na lista: agora são 2/)
-    await write(client, '3x pão\n2 19 Crimes @Lidl\n19 Crimes x2\n19 Crimes, 2')
+    assert.match(await flash(), /«19 Crimes» já está na lista/)
+    await pressOffer(client, 'Mais um')
+    assert.match(await flash(), /«19 Crimes» já estava na lista: agora são 2/)
+    await client.postJson('/carrinho/', { entry: '3x pão\n2 19 Crimes @Lidl\n19 Crimes x2\n19 Crimes, 2' })
     assert.deepEqual(await state(), ['19 Crimes 8', 'pão 3'])
     for (const { id } of await rows(client)) await client.postJson('/apagar_artigo', { id })
     await eventually(async () => {
@@ -104,27 +104,180 @@ forEachEngine('quick entry', engine => {
       assert.equal(suggestions.length, 1)
     })
     await write(client, '19 Crimes')
-    assert.match(await flash(), /«19 Crimes» está na lista: 1/)
+    assert.match(await flash(), /Adicionado: 19 Crimes\./)
     await write(client, '19 ovos')
     assert.deepEqual(await state(), ['19 Crimes 1', 'ovos 19'])
   })
 
-  test('what is on the list adds up, what is ticked comes back, and both can be taken back', async t => {
+  test('what is on the list is said, not counted, and adds up by a button; what is ticked comes back', async t => {
     const client = await signedIn(t, site.server)
+    const flash = async () => visibleText((await client.get('/carrinho/')).text)
+    const state = async () =>
+      (await rows(client)).map(({ tipo, thousandths }) => `${thousandths / 1000} ${tipo}`).sort()
     await write(client, '2 kg laranjas')
-    await write(client, '1 kg Laranjas')
-    assert.deepEqual(
-      (await rows(client)).map(({ thousandths }) => thousandths),
-      [3000]
-    )
-    assert.match(visibleText((await client.get('/carrinho/')).text), /já estava na lista: agora são 3 kg/)
-    await write(client, '½ kg laranjas')
+    await write(client, '3 kg Laranjas')
+    assert.match(await flash(), /«laranjas» já está na lista: 2 kg\./)
+    assert.deepEqual(await state(), ['2 laranjas'])
+    await pressOffer(client, 'Passar a 3 kg')
+    assert.deepEqual(await state(), ['3 laranjas'])
     assert.match(await undo(client), /Anulado/)
-    assert.equal((await rows(client))[0]?.thousandths, 3000)
+    assert.deepEqual(await state(), ['2 laranjas'])
+    await write(client, 'leite')
+    await write(client, 'LEITE\npão\n½ kg laranjas')
+    assert.match(await flash(), /Adicionado: pão. Já estão na lista: leite · laranjas./)
+    assert.deepEqual(await state(), ['1 leite', '1 pão', '2 laranjas'])
+    await pressOffer(client, 'Mais de cada')
+    assert.deepEqual(await state(), ['1 pão', '2 leite', '2.5 laranjas'])
+    assert.match(await undo(client), /Anulado/)
+    await client.addItem({ tipo: 'pão', quantidade: 2, local: 'Lidl' })
+    assert.match(await flash(), /«pão» já está na lista: 1. Não tinha loja; agora compra-se em Lidl./)
+    await pressOffer(client, 'Passar a 2')
+    assert.equal((await rowOf(client, 'pão'))?.thousandths, 2000)
+    await write(client, '2 pão')
+    await flash()
+    await pressOffer(client, 'Mais 2')
+    assert.match(await flash(), /agora são 4/)
+    for (const type of ['leite', 'pão']) {
+      await client.postJson('/carrinho/apagar', { id: (await rowOf(client, type))?.id })
+    }
     await client.postJson('/carrinho/marcar', { done: [(await rows(client))[0]?.id], open: [] })
     await write(client, '4 kg laranjas')
     const [row] = await rows(client)
     assert.deepEqual([row?.done, row?.thousandths], [false, 4000])
+  })
+
+  test('programs that send JSON get more of what is there, as they always did', async t => {
+    const client = await signedIn(t, site.server)
+    await write(client, 'leite')
+    for (const body of [{ entry: 'leite' }, { product_type: 'leite', quantity: '1', local: 'Lidl', merge: '1' }]) {
+      const reply = await client.postJson('/carrinho/', body)
+      assert.deepEqual([reply.status, (reply.json() as { status: string }).status], [201, 'added'])
+    }
+    assert.equal((await rowOf(client, 'leite'))?.thousandths, 3000)
+  })
+
+  test('a page’s script is told what is there already, and gets the button', async t => {
+    const client = await signedIn(t, site.server)
+    await write(client, 'leite')
+    await client.get('/carrinho/')
+    const reply = await client.postRaw('/carrinho/', quickForm(client, '2 leite'), { accept: 'application/json' })
+    const { status, message, version, action } = reply.json() as Record<string, unknown>
+    assert.deepEqual([reply.status, status, version], [200, 'again', undefined])
+    assert.equal(message, '«leite» já está na lista: 1.')
+    const value = `${(await rowOf(client, 'leite'))?.id}=2000`
+    assert.deepEqual(action, { text: 'Passar a 2', path: '/carrinho/quantidade', name: 'step', value })
+    const set = (await client.postJson('/carrinho/quantidade', { step: value })).json() as Record<string, unknown>
+    assert.deepEqual([set.thousandths, set.message], [2000, 'leite: 2.'])
+    for (const step of [value, value.replace('2000', '0')]) await client.postJson('/carrinho/quantidade', { step })
+    assert.equal((await rowOf(client, 'leite'))?.thousandths, 2000)
+  })
+
+  test('a line that names several things is several items, or one, each with a button for the other meaning', async t => {
+    const client = await signedIn(t, site.server)
+    const flash = async () => visibleText((await client.get('/carrinho/')).text)
+    const state = async () => (await rows(client)).map(({ tipo, local }) => `${tipo} ${local}`.trim()).sort()
+    await write(client, '@Lidl: leite, pão e ovos')
+    assert.match(await flash(), /3 artigos adicionados/)
+    assert.deepEqual(await state(), ['leite Lidl', 'ovos Lidl', 'pão Lidl'])
+    await pressOffer(client, 'É um só artigo')
+    assert.deepEqual(await state(), ['leite, pão e ovos Lidl'])
+    assert.match(await undo(client), /Anulado. 3 artigos voltaram à lista. «leite, pão e ovos» saiu da lista./)
+    assert.deepEqual(await state(), ['leite Lidl', 'ovos Lidl', 'pão Lidl'])
+    await write(client, 'sal e pimenta')
+    await flash()
+    await pressOffer(client, 'São 2 artigos')
+    assert.deepEqual(await state(), ['leite Lidl', 'ovos Lidl', 'pimenta', 'pão Lidl', 'sal'])
+    const history = visibleText((await client.get('/carrinho/historico')).text)
+    assert.match(history, /Adicionou 2 artigos: sal, pimenta. Apagou «sal e pimenta»./)
+    await client.get('/carrinho/')
+    await client.post('/carrinho/anular', { version: '5' })
+    assert.deepEqual(await state(), ['leite Lidl', 'ovos Lidl', 'pão Lidl', 'sal e pimenta'])
+  })
+
+  test('what is written at once stands on the list in that order, above what was there', async t => {
+    const client = await signedIn(t, site.server)
+    await write(client, 'sal')
+    for (const entry of ['pão, ovos, 2 leites', 'mel\nchá\nsal\narroz']) await write(client, entry)
+    const order = (await rows(client)).map(({ tipo }) => tipo)
+    assert.deepEqual(order, ['mel', 'chá', 'arroz', 'pão', 'ovos', 'leites', 'sal'])
+    await write(client, 'azeite, vinagre')
+    assert.match(await undo(client), /Anulado. 2 artigos saíram da lista./)
+  })
+
+  test('a week’s line is as many items, each with its own shop', async t => {
+    const client = await signedIn(t, site.server)
+    await write(client, 'pão @Continente')
+    await write(
+      client,
+      'ovos, 2 kg laranjas @Mercado, iogurtes, queijo @Mercado, Continente, detergente no Continente, sal'
+    )
+    assert.match(visibleText((await client.get('/carrinho/')).text), /6 artigos adicionados/)
+    assert.deepEqual((await rows(client)).map(({ tipo, local }) => `${tipo}|${local}`).sort(), [
+      'detergente|Continente',
+      'iogurtes|',
+      'laranjas|Mercado',
+      'ovos|',
+      'pão|Continente',
+      'queijo|Mercado, Continente',
+      'sal|'
+    ])
+  })
+
+  test('what is written in a shop’s view is of that shop, unless another is named', async t => {
+    const client = await signedIn(t, site.server)
+    await write(client, 'leite @Lidl')
+    await client.get('/carrinho/?loja=Lidl')
+    const loja = client.hidden('loja') ?? ''
+    const reply = await client.postRaw('/carrinho/', { ...quickForm(client, 'pão\novos @Aldi'), loja })
+    assert.equal(reply.headers.location, '/carrinho/?loja=Lidl')
+    assert.deepEqual([(await rowOf(client, 'pão'))?.local, (await rowOf(client, 'ovos'))?.local], ['Lidl', 'Aldi'])
+  })
+
+  test('what was bought in a shop needs no at sign the next time, on any list, until it is bought wherever', async t => {
+    const client = await signedIn(t, site.server)
+    const remembered = (shop: string) =>
+      eventually(async () => {
+        const { suggestions } = (await client.getJson('/sugestoes?q=peras')).json() as {
+          suggestions: { shop: string }[]
+        }
+        assert.equal(suggestions[0]?.shop, shop)
+      })
+    const buy = async () => {
+      const id = (await rowOf(client, 'peras'))?.id
+      await client.postJson('/carrinho/marcar', { done: [id], open: [] })
+      await client.postJson('/carrinho/apagar', { id })
+    }
+    await write(client, '2 kg peras @Lidl')
+    await remembered('Lidl')
+    await buy()
+    await write(client, 'Peras')
+    await write(client, '2 caixas de peras')
+    assert.deepEqual(
+      (await rows(client)).map(({ local }) => local),
+      ['Lidl', 'Lidl']
+    )
+    await client.postJson('/carrinho/apagar', { id: (await rows(client))[0]?.id })
+    await client.postJson('/carrinho/apagar', { id: (await rows(client))[0]?.id })
+    await write(client, 'Peras')
+    assert.match(visibleText((await client.get('/carrinho/')).text), /Adicionado: Peras, Lidl/)
+    await pressOffer(client, 'Em qualquer loja')
+    assert.deepEqual(
+      (await rows(client)).map(({ tipo, local }) => [tipo, local]),
+      [['Peras', '']]
+    )
+    await remembered('')
+  })
+
+  test('a shop that the account knows needs no at sign', async t => {
+    const client = await signedIn(t, site.server)
+    await write(client, 'pão no Continente')
+    await write(client, 'leite @Continente')
+    await write(client, 'detergente da loiça no continente')
+    assert.deepEqual((await rows(client)).map(({ tipo, local }) => `${tipo}|${local}`).sort(), [
+      'detergente da loiça|Continente',
+      'leite|Continente',
+      'pão no Continente|'
+    ])
   })
 
   test('what was ticked where it was copied from is in the basket, and said to be', async t => {
@@ -133,9 +286,9 @@ forEachEngine('quick entry', engine => {
     const state = async () => (await rows(client)).map(({ tipo, done }) => `${tipo} ${done}`).sort()
     assert.deepEqual(await state(), ['leite true', 'ovos true', 'pão false'])
     const text = visibleText((await client.get('/carrinho/')).text)
-    assert.match(text, /3 artigos estão na lista. 2 já vinham marcados, e estão no cesto./)
+    assert.match(text, /3 artigos adicionados. 2 já vinham marcados e estão no cesto./)
     await write(client, '✓ pão')
-    assert.match(visibleText((await client.get('/carrinho/')).text), /«pão» está no cesto, como vinha marcado: 1/)
+    assert.match(visibleText((await client.get('/carrinho/')).text), /«pão» já vinha marcado e está no cesto: 1/)
     assert.deepEqual(
       await state(),
       ['leite true', 'ovos true', 'pão false', 'pão true'],
@@ -172,20 +325,22 @@ forEachEngine('quick entry', engine => {
     }
     for (const [type, add] of Object.entries(ways)) {
       await write(client, type)
-      assert.match(await add(type, 'Lidl'), /já estava na lista: agora são 2. Não tinha loja; agora compra-se em Lidl./)
-      assert.deepEqual(await state(type), ['2 Lidl'])
+      const counts = type.endsWith('JSON')
+      const said = counts ? /já estava na lista: agora são 2/ : /já está na lista/
+      const message = await add(type, 'Lidl')
+      assert.match(message, said)
+      assert.match(message, /Não tinha loja; agora compra-se em Lidl./)
+      const row = `${counts ? 2 : 1} Lidl`
+      assert.deepEqual(await state(type), [row])
       await add(type, 'Aldi')
-      assert.deepEqual(await state(type), ['1 Aldi', '2 Lidl'], type)
+      assert.deepEqual(await state(type), ['1 Aldi', row], type)
     }
     await write(client, 'mel')
     await write(client, 'mel @Lidl')
     assert.match(await undo(client), /Anulado/)
     assert.deepEqual(await state('mel'), ['1'])
     await write(client, 'sal\nmel @Lidl')
-    assert.match(
-      await flash(),
-      /2 artigos estão na lista. 1 já lá estava: somou-se. 1 não tinha loja e passou a ter: Lidl./
-    )
+    assert.match(await flash(), /Adicionado: sal. «mel» já está na lista. Não tinha loja; agora compra-se em Lidl./)
   })
 
   test('whoever names no shop is told at which one the row is that it was added to, alone and among many', async t => {
@@ -193,7 +348,7 @@ forEachEngine('quick entry', engine => {
     const flash = async () => visibleText((await client.get('/carrinho/')).text)
     await write(client, 'leite @Lidl\nsal @Aldi\nmel @Aldi, Lidl\nchá')
     await write(client, 'leite')
-    assert.match(await flash(), /«leite» já estava na lista: agora são 2. Continua a comprar-se em Lidl./)
+    assert.match(await flash(), /«leite» já está na lista. Continua a comprar-se em Lidl./)
     await write(client, 'leite @Lidl')
     assert.doesNotMatch(await flash(), /Continua/)
     await write(client, 'chá')
@@ -206,14 +361,14 @@ forEachEngine('quick entry', engine => {
     await client.postJson('/carrinho/marcar', { done: [(await rowOf(client, 'leite'))?.id], open: [] })
     await write(client, 'leite')
     assert.match(await flash(), /«leite» voltou do cesto à lista: 1. Continua a comprar-se em Lidl./)
-    await write(client, 'pão\nleite\nsal\nsal')
-    assert.match(await flash(), /2 já lá estavam: somaram-se. 2 continuam a comprar-se em: Aldi · Lidl./)
+    const paste = (await client.postJson('/carrinho/', { entry: 'pão\nleite\nsal\nsal' })).json() as { message: string }
+    assert.match(paste.message, /2 já lá estavam: somaram-se. 2 continuam a comprar-se em: Lidl · Aldi./)
     await client.postJson('/carrinho/marcar', { done: [(await rowOf(client, 'sal'))?.id], open: [] })
     await write(client, '✓ sal')
-    assert.match(await flash(), /«sal» está no cesto, como vinha marcado: 4. Continua a comprar-se em Aldi./)
+    assert.match(await flash(), /«sal» já vinha marcado e está no cesto: 4. Continua a comprar-se em Aldi./)
     // Taken for another by one line of the paste, it is not said to be where it was.
-    await write(client, 'chá\nchá @Lidl')
-    assert.match(await flash(), /1 não tinha loja e passou a ter: Lidl.$|1 não tinha loja e passou a ter: Lidl. (?!\d)/)
+    const both = (await client.postJson('/carrinho/', { entry: 'chá\nchá @Lidl' })).json() as { message: string }
+    assert.match(both.message, /1 não tinha loja e passou a ter: Lidl.$/)
   })
 
   test('boxes are more of a box, and the row and the message say so', async t => {
@@ -223,18 +378,25 @@ forEachEngine('quick entry', engine => {
       (await rows(client)).map(({ tipo, thousandths, unit }) => `${thousandths / 1000} ${unit} ${tipo}`)
     await write(client, '1 caixa ovos')
     await write(client, '2 caixas ovos')
-    assert.match(await flash(), /«ovos» já estava na lista: agora são 3 caixas./)
-    await write(client, '1 caixa de ovos')
+    assert.match(await flash(), /«ovos» já está na lista: 1 caixa\./)
+    await pressOffer(client, 'Passar a 2 caixas')
+    assert.match(await flash(), /ovos: 2 caixas\./)
+    await write(client, '2 caixas de ovos')
+    await flash()
+    await pressOffer(client, 'Mais 2 caixas')
     assert.deepEqual(await state(), ['4 caixas ovos'])
-    assert.match(await undo(client), /Anulado/)
-    assert.deepEqual(await state(), ['3 caixas ovos'])
+    assert.match(await undo(client), /Anulado. ovos: 2 caixas./)
+    await write(client, '2 caixas de ovos')
+    await flash()
+    await pressOffer(client, 'Mais 2 caixas')
+    assert.match(await flash(), /«ovos» já estava na lista: agora são 4 caixas./)
   })
 
   test('a name from right to left leaves the sentence around it in order, and what turns directions is taken off', async t => {
     const client = await signedIn(t, site.server)
     await write(client, '2 kg תפוזים @חנות')
     const { text } = await client.get('/carrinho/')
-    assert.ok(text.includes('«\u2068תפוזים\u2069» está na lista: 2 kg, \u2068חנות\u2069.'), text)
+    assert.ok(text.includes('Adicionado: \u2068תפוזים\u2069, 2 kg, \u2068חנות\u2069.'), text)
     await write(client, '\u202e2 kg \u2066pão\u2069 @\u202aLidl\u202c')
     await client.get('/carrinho/')
     await client.addItem({ tipo: '\u202eSal', quantidade: 1, local: 'Al\u2069di' }, { note: 'fi\u202bno\u202c' })
@@ -246,19 +408,19 @@ forEachEngine('quick entry', engine => {
     assert.ok((await client.get('/listas/')).text.includes('Festa ana'))
   })
 
-  test('the form in fields adds up as the line does, and what the guide sends is a row each', async t => {
+  test('the form in fields says what is there as the line does, and what the guide sends is a row each', async t => {
     const client = await signedIn(t, site.server)
     const bread = { tipo: 'Pão', local: 'Lidl' }
     for (let time = 0; time < 2; time++) assert.equal((await client.addItem({ ...bread, quantidade: 2 })).status, 303)
     assert.deepEqual(
       (await rows(client)).map(({ quantidade }) => quantidade),
-      [4]
+      [2]
     )
     await client.get('/carrinho/')
     await client.postRaw('/carrinho/', firstReleasesForm(client, { ...bread, quantidade: 1 }))
     assert.deepEqual(
       (await rows(client)).map(({ quantidade }) => quantidade),
-      [1, 4]
+      [1, 2]
     )
   })
 

@@ -98,7 +98,7 @@ forEachEngine('searching one’s lists', engine => {
     const page = await client.get('/procurar?q=sal')
     const links = findTags(page.text, 'a').map(({ href }) => href)
     assert.ok(links.includes('/carrinho/') && links.includes(`/listas/${party}/`) && links.includes(`/listas/${away}/`))
-    assert.ok(visibleText(page.text).includes('Natal lista guardada'))
+    assert.ok(visibleText(page.text).includes('Natal lista arquivada'))
   })
 
   test('finds nothing of another account’s', async t => {

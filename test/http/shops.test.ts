@@ -116,7 +116,7 @@ forEachEngine('the page of shops', engine => {
         .slice(1)
         .map(part => [
           part.split('"')[0],
-          ...findTags(part.split('</section')[0] ?? '', 'input').map(tag => tag['aria-label'])
+          ...findTags(part.split('</section')[0] ?? '', 'input').map(tag => tag['aria-label']?.split(',')[0])
         ])
     }
     const write = async () => {
@@ -134,6 +134,16 @@ forEachEngine('the page of shops', engine => {
       ['Lidl', 'Pão', 'Leite', 'Sal']
     ])
     assert.deepEqual(await shown('/carrinho/?loja=aldi'), [['Aldi', 'Leite']])
+    // What may be bought anywhere is below, also once it is ticked.
+    await client.get('/carrinho/')
+    await client.addItem({ tipo: 'Velas', local: '' })
+    const [candles] = await client.items()
+    const anywhere = ['', 'Velas']
+    assert.deepEqual(await shown('/carrinho/?loja=aldi'), [['Aldi', 'Leite'], anywhere])
+    assert.deepEqual(await shown('/carrinho/?loja='), [anywhere])
+    await client.postJson('/carrinho/marcar', { done: [candles?.id], open: [] })
+    assert.match((await client.get('/carrinho/?loja=aldi')).text, /aria-labelledby="basket"[\s\S]*Velas/)
+    await client.postJson('/apagar_artigo', { id: candles?.id })
     await press(client, '/lojas', 'Subir: Lidl')
 
     const idOf = new Map((await client.items()).map(({ id, tipo }) => [tipo, id]))

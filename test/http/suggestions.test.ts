@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { translator } from '../../src/i18n/index.ts'
 import {
   type Client,
   eventually,
@@ -34,6 +35,35 @@ const seeNames = (client: Client, q: string, names: string[]) =>
 forEachEngine('suggestions', engine => {
   const site = sharedSite(engine)
 
+  const page = '/carrinho/habituais'
+  /** The boxes of the page that can be ticked, by what their labels say, with what each would send. */
+  const offeredOn = (html: string): [label: string, entry: string][] =>
+    html
+      .split('<label')
+      .slice(1)
+      .flatMap(label => {
+        const box = findTags(label, 'input').find(({ name }) => name === 'entry')
+        return box ? [[visibleText(`<p${label.split('</label')[0]}`).trim(), box.value ?? '']] : []
+      })
+  /** Marks boxes of the page that is open, and presses a button. */
+  const press = (client: Client, entries: string[], path = page) => {
+    const hidden = ['csrf_token', 'operation', 'seen'].map((name): [string, string] => [
+      name,
+      client.hidden(name) ?? ''
+    ])
+    return client.postRaw(path, [...hidden, ...entries.map((entry): [string, string] => ['entry', entry])])
+  }
+  const listOf = async (client: Client) => {
+    const items = (await client.items()) as unknown as Record<string, unknown>[]
+    return items.map(({ tipo, thousandths, unit, local }) => [tipo, thousandths, unit, local].join('|')).sort()
+  }
+  /** Buys all that is on the first list. */
+  const shop = async (client: Client) => {
+    const ids = (await client.items()).map(({ id }) => id)
+    await client.postJson('/carrinho/marcar', { done: ids, open: [] })
+    for (const id of ids) await client.postJson('/apagar_artigo', { id })
+  }
+
   test('what was added is suggested afterwards, with its quantity and shop, as JSON and on a page', async t => {
     const client = await signedIn(t, site.server)
     await client.addItem({ tipo: 'Maçã <b>reineta</b>', quantidade: 3, local: 'Mercado do Bolhão' })
@@ -41,58 +71,137 @@ forEachEngine('suggestions', engine => {
     const [one] = await suggested(client, 'MAÇ')
     assert.equal(one?.quantity, 3)
     assert.equal(one?.shop, 'Mercado do Bolhão')
-    const page = await client.get('/sugestoes?q=maca%20%3Cb')
-    assert.match(page.text, /&lt;b&gt;reineta/)
-    assert.ok(visibleText(page.text).includes('Mercado do Bolhão'))
-    assert.equal((await client.get('/sugestoes?q=nada')).status, 200)
+    await shop(client)
+    const { text } = await client.get(`${page}?q=maca%20%3Cb`)
+    assert.match(text, /&lt;b&gt;reineta/)
+    assert.ok(visibleText(text).includes('Mercado do Bolhão'))
+    assert.equal((await client.get(`${page}?q=nada`)).status, 200)
+    assert.equal(
+      (await client.get('/sugestoes?q=maca')).headers.location,
+      `${page}?q=maca`,
+      'the address of earlier releases'
+    )
   })
 
-  test('without scripts a name is added again from the page, once however often it is sent, and forgotten', async t => {
+  test('all that is marked is put on the list one came from by one button, once however often it is sent, and taken back at once', async t => {
+    const client = await signedIn(t, site.server)
+    await client.get('/carrinho/')
+    await client.post('/carrinho/', {
+      entry: '1,5 kg laranjas @Pingo Doce\n2 pacotes de "7up"\nsal',
+      operation: 'written'
+    })
+    const before = await listOf(client)
+    await eventually(async () => assert.equal((await suggested(client)).length, 3))
+    await shop(client)
+    await client.get('/listas/')
+    const made = await client.post('/listas/', { name: 'Festa', operation: 'party' })
+    const party = (made.headers.location ?? '').replace(/\/$/, '')
+    const usual = `${party}/habituais`
+    const offered = offeredOn((await client.get(usual)).text)
+    assert.equal(offered.length, 3)
+    const entries = offered.map(([, entry]) => entry)
+    for (let sent = 0; sent < 2; sent++) {
+      const added = await press(client, entries, usual)
+      assert.equal(added.headers.location, `${party}/`)
+    }
+    assert.deepEqual(await listOf(client), [], 'not the first list')
+    const itemsThere = async () => ((await client.getJson(`${party}/`)).json() as { items: object[] }).items
+    assert.equal((await itemsThere()).length, 3)
+    const { version } = (await client.getJson(`${party}/historico`)).json() as { version: number }
+    assert.equal(version, 2, 'the list was made, and one change')
+    await client.get(`${party}/`)
+    await client.post(`${party}/anular`, { version: '2', operation: 'back' })
+    assert.deepEqual(await itemsThere(), [])
+    await client.get(page)
+    await press(client, entries)
+    assert.deepEqual(await listOf(client), before, 'with their units, decimals and shops')
+  })
+
+  test('what is to buy already is marked and not offered, nor what was deleted before anybody bought it', async t => {
+    const client = await signedIn(t, site.server)
+    for (const tipo of ['Arroz', 'Manteiga', 'Mantiega']) await client.addItem({ tipo, quantidade: 1 })
+    await seeNames(client, 'm', ['Mantiega', 'Manteiga'])
+    const idOf = async (name: string) => (await client.items()).find(({ tipo }) => tipo === name)?.id
+    await client.postJson('/apagar_artigo', { id: await idOf('Mantiega') })
+    await seeNames(client, 'm', ['Manteiga'])
+    const rice = await idOf('Arroz')
+    await client.postJson('/carrinho/marcar', { done: [rice], open: [] })
+    const { text } = await client.get(page)
+    assert.deepEqual(
+      offeredOn(text).map(([, entry]) => entry.split(' ')[0]),
+      ['Arroz'],
+      'it is in the basket'
+    )
+    assert.ok(visibleText(text).includes(`Manteiga ${translator('pt')('usual.there')}`))
+
+    // What comes back is wanted after all.
+    const removal = (await client.postJson('/apagar_artigo', { id: await idOf('Manteiga') })).json() as {
+      version: number
+    }
+    await seeNames(client, 'm', [])
+    await client.postJson('/carrinho/anular', { version: removal.version })
+    await seeNames(client, 'm', ['Manteiga'])
+  })
+
+  test('what is marked is not suggested again, unless it was bought since, and the list stays as it is', async t => {
+    const client = await signedIn(t, site.server)
+    for (const tipo of ['Arroz', 'Salsa', 'Pato']) await client.addItem({ tipo, quantidade: 1 })
+    await eventually(async () => assert.equal((await suggested(client)).length, 3))
+    const at = Date.now()
+    await shop(client)
+    // That it was bought is remembered a moment later, and would count as bought since.
+    await eventually(async () => assert.ok((await suggested(client)).every(({ boughtAt }) => boughtAt >= at)))
+    const offered = offeredOn((await client.get(page)).text)
+    const marked = offered.map(([, entry]) => entry).filter(entry => !entry.startsWith('Pato'))
+    const seen = client.hidden('seen')
+    await client.addItem({ tipo: 'Salsa', quantidade: 1 })
+    await eventually(async () =>
+      assert.ok((await suggested(client, 'salsa')).some(({ boughtAt }) => boughtAt > Number(seen)))
+    )
+    await client.get(page)
+    const sent = [['csrf_token', client.hidden('csrf_token')], ['seen', seen], ...marked.map(entry => ['entry', entry])]
+    assert.equal((await client.postRaw(`${page}/esquecer`, sent as [string, string][])).headers.location, page)
+    assert.deepEqual((await suggested(client)).map(({ name }) => name).sort(), ['Pato', 'Salsa'])
+    assert.equal((await client.items()).length, 1)
+  })
+
+  test('a form without a mark says so, and one of no box is refused', async t => {
+    const client = await signedIn(t, site.server)
+    await client.get(page)
+    for (const path of [page, `${page}/esquecer`]) {
+      const nothing = await press(client, [], path)
+      assert.equal(nothing.status, 400)
+      assert.ok(visibleText(nothing.text).includes(translator('pt')('move.none')))
+      assert.equal((await press(client, ['@Lidl'], path)).status, 400)
+      assert.equal(
+        (
+          await press(
+            client,
+            Array.from({ length: 61 }, (_, n) => `Artigo ${n}`),
+            path
+          )
+        ).status,
+        400
+      )
+    }
+    assert.deepEqual(await client.items(), [])
+  })
+
+  test('forms of the page that earlier releases had add to the first list, and forget', async t => {
     const client = await signedIn(t, site.server)
     await client.addItem({ tipo: 'Arroz', quantidade: 2, local: 'Mercado' })
     await seeNames(client, '', ['Arroz'])
-    const page = (await client.get('/sugestoes')).text
-    const forms = page
-      .split('<form')
-      .slice(1)
-      .map(form => [/action="([^"]*)"/.exec(form)?.[1] ?? '', fieldsOf(form)] as const)
-    const [, adding = {}] = forms.find(([action]) => action === '/carrinho/') ?? []
-    const [path = '', forgetting = {}] = forms.find(([action]) => action.endsWith('/esquecer')) ?? []
-    for (let time = 0; time < 2; time++) assert.equal((await client.postRaw('/carrinho/', adding)).status, 303)
-    const items = await client.items()
-    assert.ok(items.every(({ tipo, local }) => tipo === 'Arroz' && local === 'Mercado'))
-    assert.equal(
-      items.reduce((sum, { quantidade }) => sum + quantidade, 0),
-      4
-    )
-
-    // It was bought again since the page was made.
-    await eventually(async () => assert.notEqual(String((await suggested(client))[0]?.boughtAt), forgetting.seen))
-    await client.postRaw(path, forgetting)
+    const [one] = await suggested(client)
+    await shop(client)
+    const adding = { entry: '2 Arroz @Mercado', operation: 'a-digest-of-the-page' }
+    for (let time = 0; time < 2; time++) assert.equal((await client.post('/carrinho/', adding)).status, 303)
+    assert.deepEqual(await listOf(client), ['Arroz|2000||Mercado'])
+    await eventually(async () => assert.notEqual((await suggested(client))[0]?.boughtAt, one?.boughtAt))
+    await client.post('/sugestoes/esquecer', { name: 'Arroz', seen: String(one?.boughtAt) })
     await seeNames(client, '', ['Arroz'])
-    const fresh = (await client.get('/sugestoes')).text.split('<form').find(form => form.includes('/esquecer')) ?? ''
-    assert.equal((await client.postRaw(path, fieldsOf(fresh))).status, 303)
+    const [now] = await suggested(client)
+    await client.post('/sugestoes/esquecer', { name: 'Arroz', seen: String(now?.boughtAt) })
     await seeNames(client, '', [])
-    assert.equal((await client.items()).length, items.length, 'the list stays as it is')
-  })
-
-  test('a name comes back from the page with its unit, decimals and shop, also without a shop', async t => {
-    const client = await signedIn(t, site.server)
-    await client.get('/carrinho/')
-    await client.post('/carrinho/', { entry: '1,5 kg laranjas @Pingo Doce\n2 pacotes de "7up"', operation: 'written' })
-    await seeNames(client, 'lar', ['laranjas'])
-    await seeNames(client, '7', ['7up'])
-    const state = async () => {
-      const items = (await client.items()) as unknown as Record<string, unknown>[]
-      return items.map(({ tipo, thousandths, unit, local }) => [tipo, thousandths, unit, local].join('|')).sort()
-    }
-    const before = await state()
-    assert.deepEqual(before, ['7up|2000|pacotes|', 'laranjas|1500|kg|Pingo Doce'])
-    const page = (await client.get('/sugestoes')).text
-    const adding = page.split('<form').filter(form => form.includes('action="/carrinho/"'))
-    for (const { id } of await client.items()) await client.postJson('/apagar_artigo', { id })
-    for (const form of adding) assert.equal((await client.postRaw('/carrinho/', fieldsOf(form))).status, 303)
-    assert.deepEqual(await state(), before)
   })
 
   test('one and several of a unit are one, in the form that goes with the quantity', async t => {
@@ -115,11 +224,10 @@ forEachEngine('suggestions', engine => {
         ['3 caixas']
       )
     )
-    const page = (await client.get('/sugestoes')).text
-    assert.ok(visibleText(page).includes('3 caixas'))
-    const adding = page.split('<form').find(form => form.includes('action="/carrinho/"')) ?? ''
-    await client.postRaw('/carrinho/', fieldsOf(adding))
-    await client.post('/carrinho/', { entry: '1 caixa ovos', operation: 'more' })
+    const [[label, entry] = ['', '']] = offeredOn((await client.get(page)).text)
+    assert.ok(label.includes('3 caixas'))
+    await press(client, [entry])
+    await client.postJson('/carrinho/', { entry: '1 caixa ovos', operation: 'more' })
     const items = (await client.items()) as unknown as { thousandths: number; unit: string }[]
     assert.deepEqual(
       items.map(({ thousandths, unit }) => `${thousandths} ${unit}`),
@@ -174,9 +282,9 @@ forEachEngine('suggestions', engine => {
     await ana.addItem({ tipo: 'Medicamento' })
     await seeNames(ana, '', ['Medicamento'])
     for (const q of ['', 'm', 'med', 'medicamento']) assert.deepEqual(await suggested(rui, q), [])
-    assert.ok(!(await rui.get('/sugestoes')).text.includes('Medicamento'))
+    assert.ok(!(await rui.get(page)).text.includes('Medicamento'))
     const [one] = await suggested(ana)
-    await rui.get('/sugestoes')
+    await rui.get(page)
     const answer = await rui.postJson('/sugestoes/esquecer', { name: 'Medicamento', seen: one?.boughtAt })
     assert.deepEqual(answer.json(), { forgotten: false })
     await seeNames(ana, '', ['Medicamento'])
@@ -229,9 +337,3 @@ forEachEngine('what cannot be remembered', engine => {
     assert.equal((await client.get('/health/ready')).status, 200)
   })
 })
-
-function fieldsOf(form: string): Record<string, string> {
-  return Object.fromEntries(
-    findTags(form.split('</form')[0] ?? '', 'input').map(({ name = '', value = '' }) => [name, value])
-  )
-}

@@ -12,7 +12,7 @@ describe('times', () => {
     await client.addItem({ tipo: 'Leite' })
     await client.get('/conta/tokens')
     await client.post('/conta/tokens', { name: 'x', scope: 'read', days: '30', password: client.account.password })
-    const counts = { '/conta': 4, '/conta/tokens': 2, '/carrinho/historico': 1, '/carrinho/historico/1': 1 }
+    const counts = { '/conta': 2, '/conta/tokens': 2, '/carrinho/historico': 2, '/carrinho/historico/1': 1 }
     for (const [path, count] of Object.entries({ ...counts, '/cluster': 1, '/carrinho/imprimir': 1 })) {
       for (const lang of languages) {
         const { text } = await client.get(path, { 'accept-language': lang })

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { test } from 'node:test'
+import { translator } from '../../src/i18n/index.ts'
 import { digest } from '../../src/keys.ts'
 import {
   Client,
@@ -36,8 +37,8 @@ forEachEngine('tokens on the account page', engine => {
 
   test('a token is made there and shown once, and the database has its hash', async t => {
     const client = await signedIn(t, site.server)
-    const page = await client.get('/conta')
-    assert.match(visibleText(page.text), /Não há nenhuma chave/)
+    const page = await client.get(PAGE)
+    assert.ok(visibleText(page.text).includes(translator('pt')('tokens.none')))
     const made = await client.post(PAGE, form(client))
     assert.equal(made.status, 200, visibleText(made.text))
     assert.equal(made.headers['cache-control'], 'no-store')
@@ -48,12 +49,11 @@ forEachEngine('tokens on the account page', engine => {
     assert.equal(row?.scope, 'write')
     assert.equal(Number(row?.expires_at) - Number(row?.created_at), 30 * 86_400_000)
     assert.ok(!JSON.stringify(row).includes(token))
-    for (const path of ['/conta', PAGE]) {
-      const later = await client.get(path)
-      assert.equal(later.status, 200)
-      assert.match(visibleText(later.text), /Telefone/)
-      assert.equal(shownIn(later.text), undefined, 'never again')
-    }
+    const later = await client.get(PAGE)
+    assert.match(visibleText(later.text), /Telefone/)
+    assert.equal(shownIn(later.text), undefined, 'never again')
+    const account = visibleText((await client.get('/conta')).text)
+    assert.ok(account.includes(translator('pt')('account.tokens', { count: 1 })), 'the account says how many there are')
     assert.deepEqual(
       site.server.logs.filter(line => line.includes(token)),
       []
@@ -129,12 +129,12 @@ forEachEngine('tokens on the account page', engine => {
     const refused = await stranger.postJson('/conta/tokens/revogar', { id: row?.id })
     assert.deepEqual(refused.json(), { revoked: false })
     assert.equal((await rowsOf(token))[0]?.revoked_at, null)
-    await owner.get('/conta')
+    await owner.get(PAGE)
     const revoked = await owner.post('/conta/tokens/revogar', { id: String(row?.id) })
     assert.equal(revoked.status, 303)
     assert.ok(Number((await rowsOf(token))[0]?.revoked_at) > 0)
-    const page = await owner.get('/conta')
-    assert.match(visibleText(page.text), /Não há nenhuma chave/)
+    const page = await owner.get(revoked.headers.location ?? '')
+    assert.ok(visibleText(page.text).includes(translator('pt')('tokens.none')))
     await eventually(() => {
       const events = site.server.logs
         .filter(line => line.includes('"event":"token.') && line.includes(String(row?.id)))

@@ -59,8 +59,11 @@ forEachEngine(
       const wrong = await client.addItem({ tipo: '' })
       assert.equal(wrong.status, 400)
       assert.match(visibleText(wrong.text), /Artigo/)
+      const [item] = await client.items()
       const seen = new Set([
         '/',
+        // Where a row's button leads.
+        `/carrinho/artigo/${item?.id}`,
         '/carrinho/',
         '/listas/',
         '/conta',
@@ -70,7 +73,7 @@ forEachEngine(
         '/api/v1/openapi.json'
       ])
       await crawl(client, seen)
-      for (const path of ['/carrinho/historico', '/sugestoes', '/carrinho/imprimir', '/conta/tokens']) {
+      for (const path of ['/carrinho/historico', '/carrinho/habituais', '/carrinho/imprimir', '/conta/tokens']) {
         assert.ok(seen.has(path), `${path} was led to from none of ${[...seen].join(' ')}`)
       }
       assert.ok([...seen].some(path => path.endsWith('/fotografias')))

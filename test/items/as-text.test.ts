@@ -3,8 +3,9 @@ import { describe, test } from 'node:test'
 import fc from 'fast-check'
 import { languages } from '../../src/i18n/index.ts'
 import { listAsText, type TextItem } from '../../src/lists/as-text.ts'
-import { MAX_QUANTITY, ONE, readUnit } from '../../src/lists/quantity.ts'
+import { MAX_QUANTITY, ONE, readUnit, unitFor } from '../../src/lists/quantity.ts'
 import { readEntries } from '../../src/lists/quick-entry/entries.ts'
+import { betterSpelled, shopsKey } from '../../src/lists/shop-field.ts'
 import { hasControl, isVisible, withoutUnseen } from '../../src/text.ts'
 import { cases } from '../helper/fast.ts'
 
@@ -24,10 +25,13 @@ function readBack(text: string): TextItem[] {
   return read.entries.map(({ said: _said, line: _line, ...rest }) => rest)
 }
 
-/** As the text has them: those of one shop together, those of none first. */
+/** As the text has them: those of one shop together, those of none first, each unit in the form that goes with its quantity. */
 const grouped = (items: TextItem[]): TextItem[] => {
-  const shops = [...new Set(['', ...items.map(({ shop }) => shop)])]
-  return shops.flatMap(shop => items.filter(it => it.shop === shop))
+  const shops = new Map([['', '']])
+  for (const { shop } of items) shops.set(shopsKey(shop), betterSpelled(shops.get(shopsKey(shop)) ?? shop, shop))
+  return [...shops].flatMap(([key, shop]) =>
+    items.filter(it => shopsKey(it.shop) === key).map(it => ({ ...it, shop, unit: unitFor(it.thousandths, it.unit) }))
+  )
 }
 
 describe('a list as text', () => {
@@ -81,6 +85,14 @@ describe('a list as text', () => {
       '- 1,25 g açafrão\n- 1500 g arroz\n- 01,125 latas atum\n- 1,125 kg carne\n- melancia (01,125)\n- "Lidl:" (1)\n- 1.500 leite'
     )
     for (const language of languages) assert.deepEqual(readBack(listAsText(odd, language)), odd)
+  })
+
+  test('has units as one says them, however they are stored, and one heading for a shop with and without a capital', () => {
+    const stored = [
+      item('leite', { thousandths: 3000, unit: 'pacote', shop: 'continente' }),
+      item('atum', { unit: 'latas', shop: 'Continente' })
+    ]
+    assert.equal(listAsText(stored, 'pt'), '# Continente\n- 3 pacotes leite\n- 1 lata atum')
   })
 
   test('is read back as the same items', () => {

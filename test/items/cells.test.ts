@@ -74,7 +74,7 @@ describe('cells of a spreadsheet', () => {
 
   test('are under the shop above them, and of no table where only commas are', () => {
     assert.deepEqual(read('Lidl:\nleite\t2\npão\t1\tAldi'), ['2 |leite|Lidl', '1 |pão|Aldi'])
-    assert.deepEqual(read('leite, pão'), ['1 |leite, pão'])
+    assert.deepEqual(read('leite, pão'), ['1 |leite', '1 |pão'])
     assert.deepEqual(read('Artigo\nleite'), ['1 |Artigo', '1 |leite'])
   })
 })

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { loginForm, signupForm } from '../../src/accounts/schema.ts'
+import { identityFrom, loginForm, signupForm } from '../../src/accounts/schema.ts'
 import type { AnyForm, RawForm } from '../../src/fields.ts'
-import { editForm, entryForm, itemForm } from '../../src/lists/item-schema.ts'
+import { entryForm, itemForm } from '../../src/lists/item-schema.ts'
 import { readEntries } from '../../src/lists/quick-entry/entries.ts'
 
 /** A pattern that begins anew at each character takes several times that, also on a fast machine. */
@@ -36,8 +36,7 @@ const forms: Record<string, AnyForm & { check(raw: RawForm): unknown }> = {
   loginForm,
   signupForm,
   itemForm,
-  entryForm,
-  editForm
+  entryForm
 }
 
 test('the longest input of the worst characters takes little of the processor, in each field', () => {
@@ -48,5 +47,7 @@ test('the longest input of the worst characters takes little of the processor, i
       }
     }
     assertQuick(`${name} in a line`, () => readEntries(text))
+    assertQuick(`${name} in a name from elsewhere`, () => identityFrom(text, 'ana@example.org'))
+    assertQuick(`${name} in an e-mail from elsewhere`, () => identityFrom(undefined, `a@${text}`))
   }
 })

@@ -1,10 +1,9 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import type { ItemContent } from '../../src/lists/item-content.ts'
+import type { ItemContent } from '../../src/lists/change-detail.ts'
 import { merge } from '../../src/lists/merging.ts'
-import { formatAmount } from '../../src/lists/quantity.ts'
+import { formatAmount, unitFor, unitKey } from '../../src/lists/quantity.ts'
 import { readEntries } from '../../src/lists/quick-entry/entries.ts'
-import { unitFor, unitKey } from '../../src/lists/unit-forms.ts'
 
 const item = (type: string, more: Partial<ItemContent> = {}): ItemContent => ({
   ...{ uid: null, type, thousandths: 1000, unit: '', shop: '', note: '', doneAt: null, pictures: null },
@@ -106,7 +105,7 @@ describe('adding what is on the list already', () => {
     }
     assert.equal(sum('1 caixa', '2 caixas'), '3 caixas')
     assert.equal(sum('2 caixas', '1 caixa'), '3 caixas')
-    assert.equal(sum('1 Caixa', '1 caixa'), '2 caixas')
+    assert.equal(sum('1 Caixa', '1 caixa'), '2 Caixas')
     assert.equal(sum('2 Caixas', '1 CAIXA'), '3 Caixas')
     assert.equal(sum('0.5 caixa', '0.5 caixas'), '1 caixa')
     assert.equal(sum('3 caixas x', '1 caixas'), '1 caixa', 'back from the basket with what was asked for')

@@ -10,7 +10,7 @@ import {
   readQuantity,
   readUnit,
   thousandthsOf,
-  wholeQuantity
+  wholeOf
 } from '../../src/lists/quantity.ts'
 import { cases } from '../helper/fast.ts'
 
@@ -83,6 +83,19 @@ describe('a quantity', () => {
     assert.equal(formatQuantity(20, 'es'), '0,02')
     assert.equal(formatAmount(2000, 'kg', 'pt'), '2 kg')
     assert.equal(formatAmount(3000, '', 'pt'), '3')
+    for (const [thousandths, stored, shown] of [
+      [1000, 'latas', '1 lata'],
+      [2000, 'pacote', '2 pacotes'],
+      [500, 'pacote', '0,5 pacote'],
+      [1500, 'Garrafao', '1,5 Garrafões'],
+      [3000, 'LATA', '3 LATAS'],
+      [2000, 'botella', '2 botellas'],
+      [1000, 'loaves', '1 loaf'],
+      [2000, 'kg', '2 kg'],
+      [2000, 'palete', '2 palete']
+    ] as const) {
+      assert.equal(formatAmount(thousandths, stored, 'pt'), shown)
+    }
     fc.assert(
       fc.property(possible, fc.constantFrom(...languages), (thousandths, language) => {
         assert.equal(thousandthsOf(formatQuantity(thousandths, language)), thousandths)
@@ -104,7 +117,7 @@ describe('a quantity', () => {
   })
 
   test('is rounded up to at least one for those who know only whole ones', () => {
-    assert.deepEqual([1, 333, 1000, 1001, 9_999_000].map(wholeQuantity), [1, 1, 1, 2, 9999])
+    assert.deepEqual([1, 333, 1000, 1001, 9_999_000].map(wholeOf), [1, 1, 1, 2, 9999])
   })
 })
 

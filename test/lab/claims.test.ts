@@ -10,8 +10,12 @@ const CUSTOMERS = ['c01', 'c02', 'c03', 'c04', 'c05', 'c06']
 const NODE = 'pg01'
 
 /** Ten seconds of shopping with a fault from the third to the seventh; a probe each 20 ms and each customer's reads are answered, but for what `happens`. */
-async function judgeSurvival(happens: (at: number, line: Line) => Partial<Line>, survival: Survival) {
-  const stage = new Stage(new Lab('08'), '.', new AbortController().signal, {})
+async function judgeSurvival(
+  happens: (at: number, line: Line) => Partial<Line>,
+  survival: Survival,
+  settings: { short?: boolean } = {}
+) {
+  const stage = new Stage(new Lab('08'), '.', new AbortController().signal, settings)
   const add = (at: number, who: string, what: Line['what']) => {
     const line: Line = { at: stage.startedAt + at, ms: 5, who, what, outcome: 'ok', server: 'web01', node: NODE }
     stage.history.push({ ...line, ...happens(at, line) })
@@ -82,4 +86,16 @@ test('a shopper who waits too long was not spared, though the wait ended after t
   const { holds, evidence } = await judgeSurvival(waits, { withinMs: 3_000 })
   assert.equal(holds, false, evidence)
   assert.match(evidence, /a shopper waited 13900 ms/)
+})
+
+test('on a machine that does other things too, a shopper may wait three times as long, and no request may fail', async () => {
+  const waits =
+    (ms: number) =>
+    (at: number, line: Line): Partial<Line> =>
+      isRead(line) && at === 3_200 ? { ms } : {}
+  const judge = (happens: Parameters<typeof judgeSurvival>[0]) =>
+    judgeSurvival(happens, { withinMs: 3_000 }, { short: true })
+  assert.equal((await judge(waits(8_900))).holds, true)
+  assert.equal((await judge(waits(9_100))).holds, false)
+  assert.equal((await judge((at, line) => (isRead(line) && at === 3_200 ? { outcome: 'fail' } : {}))).holds, false)
 })

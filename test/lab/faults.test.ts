@@ -38,7 +38,12 @@ test('there is a fault for each way of dying that the lab promises', () => {
     'slow-database',
     'full-connections',
     'lose-quorum',
-    'old-survivor'
+    'old-survivor',
+    'starve',
+    'run-out-of-memory',
+    'mute',
+    'jump-clock',
+    'reload-haproxy'
   ])
     assert.ok(faultKinds.includes(kind), kind)
 })

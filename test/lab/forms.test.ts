@@ -1,18 +1,18 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { findForm, getForm, readForms } from '../../lab/workload/forms.ts'
-import { ListPage } from '../../lab/workload/list-page.ts'
+import { ItemPage, ListPage } from '../../lab/workload/list-page.ts'
 import { readTold } from '../../lab/workload/told.ts'
 
 /** As the list's page has them: some buttons of the log-out form, and the fields that add, belong to the rows' form. */
-const page = `<body data-account="7">
+const page = `<body data-user="7">
 <form method="post" action="/logout"><input type="hidden" name="csrf_token" value="t"><button form="items" formaction="/carrinho/"></button><button class="plain" form="items" formaction="/carrinho/sair">Sair</button></form>
 <form id="quick" action="/carrinho/"><input type="hidden" name="csrf_token" value="t"><input type="hidden" name="operation" value="k1"><textarea form="items" name="entry">
 </textarea><button form="items" formaction="/carrinho/">+</button></form>
 <form id="add" action="/carrinho/"><input type="hidden" name="csrf_token" value="t"><input type="hidden" name="operation" value="k1"><input type="hidden" name="merge" value="1"><input name="product_type" value="" form="items"><input name="quantity" value="1" form="items"><input name="unit" value="" form="items"><input name="local" value="" form="items"><button form="items" formaction="/carrinho/">+</button></form>
 <form id="items" action="/carrinho/marcar"><input type="hidden" name="csrf_token" value="t"><input type="hidden" name="operation" value="k2"><input type="hidden" name="boxes" value="1"><input type="hidden" name="was" value="8:3"><button class="save">Guardar</button>
-<li id="item-9" data-item="9"><input type="checkbox" name="done" value="9" aria-label="checked"><a class="i" href="/carrinho/artigo/9">pão &amp; mais</a><button name="step" value="9:1000" formaction="/carrinho/quantidade">+</button><span class="n" data-thousandths="2000">2</span><button name="id" value="9" formaction="/apagar_artigo">×</button></li>
-<li id="item-8" data-item="8" class="ticked" data-version="3"><input type="checkbox" name="done" value="8" checked aria-label="x"><a class="i" href="/carrinho/artigo/8">leite</a><button name="id" value="8" formaction="/apagar_artigo">×</button></li>
+<li id="item-9" data-item="9"><label><input type="checkbox" name="done" value="9" autocomplete="off" aria-label="pão &amp; mais, 1,5 kg, checked"><span class="i">pão &amp; mais</span> <span class="m">escuro</span></label><button name="artigo" value="9" class="n">1,5 kg</button></li>
+<li id="item-8" data-item="8" data-version="3"><label><input type="checkbox" name="done" value="8" checked autocomplete="off" aria-label="leite"><span class="i">leite</span></label><button name="artigo" value="8">&hellip;</button></li>
 <button formaction="/carrinho/limpar">Limpar</button></form></body>`
 
 test('a form is found by its own action, not by what a button elsewhere posts to', () => {
@@ -23,10 +23,10 @@ test('a form is found by its own action, not by what a button elsewhere posts to
 
 test('a form sends what a browser sends: hidden, typed, ticked, what names it from elsewhere, and the button', () => {
   const items = readForms(page).find(({ id }) => id === 'items')
-  assert.deepEqual(items?.press({}, items.button('/apagar_artigo', '9')), {
-    path: '/apagar_artigo',
+  assert.deepEqual(items?.press({}, items.button('/carrinho/marcar', '9')), {
+    path: '/carrinho/marcar',
     form: {
-      ...{ csrf_token: 't', operation: 'k2', boxes: '1', was: '8:3', done: '8', id: '9' },
+      ...{ csrf_token: 't', operation: 'k2', boxes: '1', was: '8:3', done: '8', artigo: '9' },
       ...{ entry: '', product_type: '', quantity: '1', unit: '', local: '' }
     }
   })
@@ -49,15 +49,27 @@ test('the list’s page shows its items, and what can be done with them', () => 
   assert.deepEqual(
     list.rows.map(({ id, name, done, thousandths, version }) => [id, name, done, thousandths, version]),
     [
-      ['9', 'pão & mais', false, 2_000, ''],
-      ['8', 'leite', true, undefined, '3']
+      ['9', 'pão & mais', false, 1_500, ''],
+      ['8', 'leite', true, 1_000, '3']
     ]
   )
   const [open] = list.rows as [(typeof list.rows)[0]]
-  assert.equal(list.adjust(open, 1_000)?.key, 'k2 /carrinho/quantidade 9:1000')
-  assert.equal(list.adjust(open, -1_000), undefined, 'there is no such button')
+  assert.equal(list.adjust(open, 1_000), undefined, 'without scripts that is on the page of the item')
+  assert.notEqual(new ListPage(page, true).adjust(open, 1_000), undefined)
   assert.equal(list.undo(4), undefined, 'no message offers it')
   assert.notEqual(new ListPage(page, true).undo(4), undefined)
+})
+
+test('an item’s page counts it, deletes it, and takes another quantity', () => {
+  const item = new ItemPage(
+    `<form action="/carrinho/quantidade"><input type="hidden" name="operation" value="k3"><button name="step" value="9:-1000" disabled>−</button><button name="step" value="9:1000">+</button><button name="id" value="9" formaction="/carrinho/apagar">Apagar</button></form>
+<form action="/carrinho/artigo/9"><input type="hidden" name="operation" value="k3"><input type="hidden" name="seen_quantity" value="1,5"><input name="quantity" value="1,5"></form>`,
+    { id: '9' }
+  )
+  assert.equal(item.adjust(1_000)?.key, 'k3 /carrinho/quantidade 9:1000')
+  assert.equal(item.remove()?.key, 'k3 /carrinho/apagar 9')
+  const { sending, ...edit } = item.edit(seen => seen + 1_000) ?? {}
+  assert.deepEqual([sending?.key, edit], ['k3 /carrinho/artigo/9', { seen: 1_500, quantity: 2_500 }])
 })
 
 const answer = (status: number, headers: Record<string, string | string[]>, body = '') => {
@@ -72,7 +84,7 @@ const message = (flash: object) => {
 
 test('what an answer says of a write is the same, whether a script or a page is told', () => {
   assert.deepEqual(json({ status: 'done', version: 3, missing: [] }), { version: 3 })
-  assert.deepEqual(message({ kind: 'success', key: 'flash.ticked', undo: { version: 3 } }), { version: 3 })
+  assert.deepEqual(message({ kind: 'success', key: 'list.js.ticked', undo: { version: 3 } }), { version: 3 })
   assert.deepEqual(json({ status: 'done', missing: [7], message: 'gone' }), { missing: true })
   assert.deepEqual(message({ kind: 'info', key: 'flash.goneOne' }), { missing: true })
   assert.deepEqual(json({ error: 'out_of_bounds' }, 409), { refused: '409' })

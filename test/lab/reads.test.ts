@@ -87,12 +87,16 @@ test('who sees a later write sees the earlier one, too', () => {
   isWrong('altered', /7 instead of/, add(0, 'a'), ...steps, read(100, { a: [7] }, { ms: 30 }))
 })
 
-test('what is added to what is there adds up, and what was ticked is to buy again', () => {
-  isRight(add(0, 'a'), add(10, 'a', 3, { who: 'c01/2' }), read(20, { a: [5] }))
-  isWrong('altered', /8 instead of 5, as if 3 was added twice/, add(0, 'a'), add(10, 'a', 3), read(20, { a: [8] }))
+test('what is added to what is there stays as it is, and says so; what was ticked is to buy again', () => {
+  const again = add(10, 'a', 3, { who: 'c01/2', missing: true })
+  isRight(add(0, 'a'), again, read(20, { a: [2] }))
+  isWrong('altered', /5 instead of 2, as if 3 was added twice/, add(0, 'a'), again, read(20, { a: [5] }))
   isRight(add(0, 'a'), act(10, 'tick', { item: 'a', done: true }), add(20, 'a', 3), read(30, { a: [3] }))
-  const both = [add(0, 'a'), add(10, 'a', 3)]
-  isRight(...both, act(20, 'undo', { undoes: 'add 10' }), read(30, { a: [2] }))
+  const both = [add(0, 'a'), act(10, 'tick', { item: 'a', done: true }), add(20, 'a', 3)]
+  isRight(...both, act(30, 'undo', { undoes: 'add 20' }), read(40, { a: [2, true] }))
+  // Of a double click the first said so, and before the second it was ticked.
+  const clicks = [add(10, 'a', 3, { operation: 'k', missing: true }), add(20, 'a', 3, { operation: 'k' })]
+  isRight(add(0, 'a'), ...clicks, act(15, 'tick', { item: 'a', done: true }), read(40, { a: [3] }))
 })
 
 test('a double click, a repetition and an old form that is sent again count once', () => {

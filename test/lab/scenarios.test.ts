@@ -2,8 +2,9 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
 import { fileURLToPath } from 'node:url'
-import { readEnvFile } from '../../lab/lab.ts'
+import { Lab, readEnvFile } from '../../lab/lab.ts'
 import { isHost, OCTETS } from '../../lab/network.ts'
+import { describeHttps, publishedAt } from '../../lab/published.ts'
 import { scenarios } from '../../lab/scenarios/index.ts'
 
 const path = (relative: string) => fileURLToPath(new URL(`../../${relative}`, import.meta.url))
@@ -31,6 +32,28 @@ test('the compose file gives each host the address that the runner knows', () =>
     const service = compose.slice(compose.indexOf(`\n  ${host}:\n`))
     const address = /ipv4_address: "\$\{LAB_NET:-172\.30\.1\}\.(\d+)"/.exec(service)?.[1]
     assert.equal(Number(address), octet, host)
+  }
+})
+
+test('the runner tells where the compose file publishes the site, and of HTTPS where its balancers speak it', () => {
+  const compose = readFileSync(path('docker-compose.yml'), 'utf8')
+  const usual = publishedAt({})
+  for (const { variable, port, address } of usual.ports) {
+    const [, own, inside] = new RegExp(`- "(.*):\\$\\{${variable}:-${port}\\}:(\\d+)"`).exec(compose) ?? []
+    assert.equal(own?.replace(/^\$\{LAB_ADDRESS:-(.*)\}$/, '$1'), address, variable)
+    assert.equal(Number(inside), port)
+  }
+  const here = { LAB_ADDRESS: '192.168.1.20', LAB_HTTPS_PORT: '9443' }
+  assert.match(
+    describeHttps('04', here).join(),
+    /https:\/\/192\.168\.1\.20:9443.*http:\/\/192\.168\.1\.20:8080\/lab\.crt/
+  )
+  for (const { number } of scenarios) {
+    const { WEB_HAPROXY_CONFIG: file = 'web.cfg', COMPOSE_PROFILES = '' } = readEnvFile(
+      path(`lab/scenarios/${number}.env`)
+    )
+    const speaks = readFileSync(path(`lab/config/haproxy/${file}`), 'utf8').includes('ssl crt')
+    assert.equal(new Lab(number).hasHttps, speaks && COMPOSE_PROFILES.includes('haproxy01'), number)
   }
 })
 

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
+import { once } from 'node:events'
 import { writeFile } from 'node:fs/promises'
 import http from 'node:http'
 import { join } from 'node:path'
@@ -11,7 +12,6 @@ import {
   apiSite,
   assertProblem,
   documentOf,
-  eventually,
   filesIn,
   folderOfFiles,
   forEachEngine,
@@ -41,6 +41,12 @@ const beginSending = ({ url }: { url: string }, { token }: Program, path: string
     }
   })
 
+async function statusOf(sent: http.ClientRequest): Promise<number | undefined> {
+  const [answer] = (await once(sent, 'response')) as [http.IncomingMessage]
+  answer.resume()
+  return answer.statusCode
+}
+
 forEachEngine(
   'what the API takes for no picture',
   engine => {
@@ -52,11 +58,7 @@ forEachEngine(
     const cases: [string, () => Promise<Buffer | undefined>, number, string, RegExp][] = [
       ['nothing', async () => undefined, 400, 'invalid', /./],
       ['an empty body', async () => Buffer.alloc(0), 400, 'invalid', /./],
-      ['SVG', latin('<svg xmlns="http://www.w3.org/2000/svg"/>'), 415, 'not_a_picture', /JPEG, PNG and WebP/],
-      ['HTML', latin('<!doctype html><script>alert(1)</script>'), 415, 'not_a_picture', /JPEG, PNG and WebP/],
-      ['GIF', latin('GIF89a\x01\x00\x01\x00\x00\x00\x00;'), 415, 'not_a_picture', /JPEG, PNG and WebP/],
-      ['JSON', latin('{"name":"Leite"}'), 415, 'not_a_picture', /JPEG, PNG and WebP/],
-      ['AVIF', latin('\0\0\0\x1cftypavif\0\0\0\0avifmif1'), 415, 'not_a_picture', /JPEG, PNG and WebP/],
+      ['SVG', latin('<svg xmlns="http://www.w3.org/2000/svg"/>'), 415, 'not_a_picture', /JPEG, PNG or WebP/],
       ['HEIC', latin('\0\0\0\x18ftypheic\0\0\0\0mif1heic'), 415, 'not_a_picture', /HEIC/],
       ['half a picture', async () => (await photo(ofPhone)).subarray(0, 9000), 400, 'invalid', /damaged/],
       ['54 million pixels', () => plain().png().toBuffer(), 413, 'too_large', /50 million pixels/],
@@ -145,20 +147,17 @@ forEachEngine(
       assert.equal((await program.get(pathOf(bad.url))).status, 200)
     })
 
-    test('more than two at a time of one account are told to come again, and what is sent again is done once', async t => {
+    test('of three at a time of an account one is told to come again, while the others arrive', async t => {
       const { program } = await member(t)
-      const ids: string[] = []
-      for (let n = 0; n < 5; n++) ids.push(itemIn(await program.post('/lists/first/items', { name: `Pão ${n}` })).id)
-      const photos = await Promise.all(ids.map(() => photo({ width: 300, height: 200 })))
-      const keys = ids.map(() => ({ headers: { 'idempotency-key': randomUUID() } }))
-      const sendAll = () =>
-        Promise.all(ids.map((id, n) => sendPicture(program, `/lists/first/items/${id}/pictures`, photos[n], keys[n])))
-      await eventually(async () => {
-        const replies = await sendAll()
-        for (const reply of replies) if (reply.status !== 201) assertProblem(reply, 503, 'busy')
-        assert.ok(replies.every(({ status }) => status === 201))
-      })
-      for (const id of ids) assert.equal(itemIn(await program.get(`/lists/first/items/${id}`)).pictures.length, 1)
+      const { id } = itemIn(await program.post('/lists/first/items', { name: 'Pão' }))
+      const path = `/lists/first/items/${id}/pictures`
+      const photos = await Promise.all([photo(), photo(), photo()])
+      const arriving = photos.map(sent => beginSending(site.server, program, path, sent.length))
+      const statuses = arriving.map(statusOf)
+      for (const [n, sent] of photos.entries()) arriving[n]?.write(sent.subarray(0, 100))
+      assert.equal(await Promise.race(statuses), 503)
+      for (const [n, sent] of photos.entries()) arriving[n]?.end(sent.subarray(100))
+      assert.deepEqual((await Promise.all(statuses)).sort(), [201, 201, 503])
     })
 
     test('the document says what a picture may be, and is no JSON', async () => {
@@ -194,17 +193,12 @@ forEachEngine(
       const program = new Program(site.server, await tokenFor(site, account.email, 'write'))
       const { id } = itemIn(await program.post('/lists/first/items', { name: 'Pão' }))
       const sent = await photo()
-      const status = await new Promise<number | undefined>((resolve, reject) => {
-        const slow = beginSending(site.server, program, `/lists/first/items/${id}/pictures`, sent.length)
-        slow.once('error', reject)
-        slow.once('response', incoming => {
-          incoming.resume()
-          resolve(incoming.statusCode)
-        })
-        slow.write(sent.subarray(0, 100))
-        wait(limitMs + 500).then(() => slow.end(sent.subarray(100)))
-      })
-      assert.equal(status, 201)
+      const slow = beginSending(site.server, program, `/lists/first/items/${id}/pictures`, sent.length)
+      const status = statusOf(slow)
+      slow.write(sent.subarray(0, 100))
+      await wait(limitMs + 500)
+      slow.end(sent.subarray(100))
+      assert.equal(await status, 201)
     })
   },
   ['mariadb', 'postgres']

@@ -1,28 +1,19 @@
 import assert from 'node:assert/strict'
-import { spawnSync } from 'node:child_process'
-import {
-  chmodSync,
-  closeSync,
-  copyFileSync,
-  openSync,
-  readdirSync,
-  readFileSync,
-  statSync,
-  writeFileSync
-} from 'node:fs'
+import { chmodSync, copyFileSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, test } from 'node:test'
 import {
-  additionForm,
   assertAddedOnce,
   Client,
   cli,
   type Env,
+  firstReleasesForm,
   forEachEngine,
   freshDatabase,
   request,
+  restoredBackup,
   signedIn,
-  skipUnlessInCi,
+  skipWithoutBackup,
   startServer,
   tempFolder
 } from '../helper.ts'
@@ -170,44 +161,10 @@ describe('carrinho backup', () => {
   })
 })
 
-/** What docs/operating.md tells operators to type, for the server that a URL names. */
-const commands = {
-  mariadb: {
-    dump: (url: URL) => ['mariadb-dump', ...mariadbOptions(url), '--single-transaction', url.pathname.slice(1)],
-    restore: (url: URL) => ['mariadb', ...mariadbOptions(url), url.pathname.slice(1)]
-  },
-  postgres: {
-    dump: (url: URL) => ['pg_dump', '--format=custom', url.href],
-    restore: (url: URL) => ['pg_restore', '--no-owner', `--dbname=${url.href}`]
-  }
-}
-
-const mariadbOptions = (url: URL) => [
-  `--host=${url.hostname}`,
-  `--port=${url.port}`,
-  `--user=${url.username}`,
-  '--default-character-set=utf8mb4'
-]
-
-function runWithFiles(command: string[], env: NodeJS.ProcessEnv, files: { stdin?: string; stdout?: string }): void {
-  const stdin = files.stdin === undefined ? ('ignore' as const) : openSync(files.stdin, 'r')
-  const stdout = files.stdout === undefined ? ('ignore' as const) : openSync(files.stdout, 'wx', 0o600)
-  const [program = '', ...args] = command
-  const { status, stderr } = spawnSync(program, args, { env, stdio: [stdin, stdout, 'pipe'], encoding: 'utf8' })
-  for (const file of [stdin, stdout]) if (typeof file === 'number') closeSync(file)
-  assert.equal(status, 0, `${program}: ${stderr}`)
-}
-
-const isThere = (program: string) => spawnSync(program, ['--version']).status === 0
-
 forEachEngine(
   'a backup of a server, made and put back with its own programs',
   engine => {
-    assert.ok(engine !== 'sqlite')
-    const { dump, restore } = commands[engine]
-    const nowhere = new URL('any://host/name')
-    const absent = [dump(nowhere)[0] ?? '', restore(nowhere)[0] ?? ''].filter(program => !isThere(program))
-    const skip = skipUnlessInCi(absent.length > 0 ? `not on this machine: ${absent.join(', ')}` : undefined) ?? false
+    const skip = skipWithoutBackup(engine) ?? false
 
     test('has every account, item and session; and writing goes on where it was', { skip }, async t => {
       const database = await freshDatabase(t, engine)
@@ -216,20 +173,15 @@ forEachEngine(
       const added = ['🥖 baguete', 'Maçãs', '\\ "; \'--', 'מלפפון']
       for (const tipo of added) assert.equal((await client.addItem({ tipo })).status, 303)
       await client.get('/carrinho/')
-      const form = additionForm(client, { tipo: 'Ovos' })
+      const form = firstReleasesForm(client, { tipo: 'Ovos' })
       assert.equal((await client.postRaw('/carrinho/', form)).status, 303)
 
-      const file = join(await tempFolder(t), 'dump')
-      const from = new URL(database.url ?? '')
-      const env = { ...process.env, MYSQL_PWD: from.password }
-      runWithFiles(dump(from), env, { stdout: file })
-      const empty = await freshDatabase(t, engine, { migrate: false })
-      runWithFiles(restore(new URL(empty.url ?? '')), env, { stdin: file })
-      const migrated = await cli(['migrate'], empty.env)
+      const restored = await restoredBackup(t, database)
+      const migrated = await cli(['migrate'], restored.env)
       assert.equal(migrated.code, 0, migrated.stderr)
       assert.doesNotMatch(migrated.stdout, /applied|adopted/, 'the schema came with it')
 
-      client.moveTo(await startServer(t, empty.env))
+      client.moveTo(await startServer(t, restored.env))
       assert.deepEqual(
         (await client.items()).map(item => item.tipo),
         ['Ovos', ...added.toReversed()],
@@ -251,7 +203,7 @@ forEachEngine(
       const folder = await tempFolder(t)
       const { code, stderr } = await cli(['backup', join(folder, 'file')], env)
       assert.equal(code, 2)
-      assert.ok(stderr.includes(dump(nowhere)[0] ?? '?'), stderr)
+      assert.ok(stderr.includes(engine === 'mariadb' ? 'mariadb-dump' : 'pg_dump'), stderr)
       assert.equal(stderr.trim().split('\n').length, 1)
       assert.deepEqual(readdirSync(folder), [])
     })

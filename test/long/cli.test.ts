@@ -21,7 +21,6 @@ import {
   signedIn,
   skipUnlessInCi,
   startServer,
-  suiteScope,
   tempFolder,
   track
 } from '../helper.ts'
@@ -69,6 +68,28 @@ forEachEngine('carrinho', engine => {
     const nobody = await cli(['user', 'passwd', 'nobody@example.org', '--password-stdin'], env, 'the new password')
     assert.equal(nobody.code, 1)
     assert.match(nobody.stderr, /nobody@example\.org/)
+  })
+
+  test('user reset-link prints a link, alone, with which a new password is set', async t => {
+    const { env } = await freshDatabase(t, engine)
+    const server = await startServer(t, env)
+    const client = await signedIn(t, server)
+    const { email } = client.account
+    const made = await cli(['user', 'reset-link', email], { ...env, PUBLIC_URL: 'https://lista.example' })
+    assert.equal(made.stderr, '')
+    assert.match(made.stdout, /^https:\/\/lista\.example\/recuperar\/[\w-]{22}\n$/)
+    const { stdout, stderr } = await cli(['user', 'reset-link', email], env)
+    assert.match(stdout, /^\/recuperar\/[\w-]{22}\n$/)
+    assert.match(stderr, /PUBLIC_URL is not set/)
+    const link = stdout.trim()
+    const visitor = new Client(t, server)
+    await visitor.get(link)
+    const password = 'uma frase nova e comprida'
+    assert.equal((await visitor.post(link, { new_password: password, new_password_again: password })).status, 303)
+    assert.equal(await client.isSignedIn(), false)
+    await visitor.login({ email, password })
+    const nobody = await cli(['user', 'reset-link', 'nobody@example.org'], env)
+    assert.deepEqual([nobody.code, nobody.stdout], [1, ''])
   })
 
   test('status tells what the database is, and its schema', async t => {
@@ -136,10 +157,8 @@ forEachEngine(
 forEachEngine(
   'carrinho healthcheck',
   engine => {
-    const scope = suiteScope()
-
     test('ends with 0 while the local server is well, with 1 otherwise', async t => {
-      const { env } = await freshDatabase(scope, engine)
+      const { env } = await freshDatabase(t, engine)
       const server = await startServer(t, { ...env, DRAIN_MS: '60000' })
       const local = { PORT: String(server.port), HOST: '127.0.0.1' }
       assert.equal((await cli(['healthcheck'], local)).code, 0)

@@ -4,7 +4,6 @@ import net from 'node:net'
 import { test } from 'node:test'
 import {
   Client,
-  defer,
   eventually,
   forEachEngine,
   freshDatabase,
@@ -15,23 +14,23 @@ import {
 } from '../helper.ts'
 
 interface Line {
-  level: number
-  msg: string
+  status?: number
+  code?: string
+  /** What it counts, instead of telling of one. */
   kind?: string
   more?: number
-  status?: number
-  reqId?: string
 }
 
-const WARN = 40
 const TIMES = 400
 
-/** All but the one that names both hosts of a refused form, once, for whoever set the proxy up. */
-const linesOf = ({ logs }: TestServer): Line[] =>
+/** What is in the log of refusals that begin so, as in `404 not_found`. */
+const linesOf = ({ logs }: TestServer, refusal: string): Line[] =>
   logs
     .filter(line => line.startsWith('{'))
     .map(line => JSON.parse(line) as Line)
-    .filter(({ msg }) => !msg.startsWith('refused a form as of another site'))
+    .filter(({ status, code, kind = `${status} ${code}` }) => kind.startsWith(refusal))
+
+const countedIn = (lines: Line[]) => lines.reduce((sum, { more }) => sum + (more ?? 1), 0)
 
 /** What a stranger sends as many of as they like. */
 const refused: Record<string, (server: TestServer) => Promise<number | string>> = {
@@ -74,10 +73,9 @@ forEachEngine(
   'a flood of',
   engine => {
     for (const [what, send] of Object.entries(refused)) {
-      test(`${what} is a line, and a warning a second`, async t => {
+      test(`${what} is a line, and a count of them a second`, async t => {
         const { env } = await freshDatabase(t, engine)
         const server = await startServer(t, { ...env, METRICS_TOKEN: 'a-token-of-many-letters' })
-        const before = linesOf(server).length
         const begin = performance.now()
         let answered = 0
         const sender = async () => {
@@ -88,16 +86,11 @@ forEachEngine(
           }
         }
         await Promise.all(Array.from({ length: 10 }, sender))
+        const lines = () => linesOf(server, '4')
+        await eventually(() => assert.equal(countedIn(lines()), TIMES, 'each is in a line, or counted in one'))
         const seconds = (performance.now() - begin) / 1000
-        const counted = () =>
-          linesOf(server)
-            .slice(before)
-            .reduce((sum, { more }) => sum + (more ?? 1), 0)
-        await eventually(() => assert.equal(counted(), TIMES, 'each is in a line, or counted in one'))
-        const lines = linesOf(server).slice(before)
-        const warnings = lines.filter(({ level }) => level >= WARN)
-        assert.ok(warnings.length <= seconds + 2, `${warnings.length} warnings in ${seconds} s`)
-        assert.equal(lines.length - warnings.length, 1, 'the first is written whole')
+        assert.ok(lines().length <= seconds + 2, `${lines().length} lines in ${seconds} s`)
+        assert.equal(lines()[0]?.more, undefined, 'the first is written whole')
         assert.ok(!server.logs.join('\n').includes('    at '), 'no stack')
         assert.ok(answered > 0)
       })
@@ -115,14 +108,9 @@ forEachEngine(
       const replies = await Promise.all(Array.from({ length: 300 }, guess))
       const busy = replies.filter(({ status }) => status === 503).length
       assert.ok(busy > 0, 'there was not too much to do')
-      const of503 = () => linesOf(server).filter(({ status, kind }) => status === 503 || kind?.startsWith('503'))
-      await eventually(() =>
-        assert.equal(
-          of503().reduce((sum, { more }) => sum + (more ?? 1), 0),
-          busy
-        )
-      )
-      assert.ok(of503().length <= (performance.now() - begin) / 1000 + 2, JSON.stringify(of503()))
+      const lines = () => linesOf(server, '503 busy')
+      await eventually(() => assert.equal(countedIn(lines()), busy))
+      assert.ok(lines().length <= (performance.now() - begin) / 1000 + 2, JSON.stringify(lines()))
       assert.ok(!server.logs.some(line => line.includes('"stack"')))
     })
 
@@ -132,28 +120,21 @@ forEachEngine(
       const client = new Client(t, server)
       const guess = { email: 'nobody@example.org', password: 'not the one' }
       assert.equal((await client.tryLogin(guess)).status, 401)
+      const begin = performance.now()
       for (let n = 0; n < 10; n++) assert.equal((await client.post('/login', guess)).status, 429)
       const events = () => server.logs.filter(line => line.includes('login.throttled') && line.includes(client.address))
-      const counted = () => events().reduce((sum, line) => sum + ((JSON.parse(line) as Line).more ?? 1), 0)
-      await eventually(() => assert.equal(counted(), 10))
-      const waitingMs = 300 * 10
-      assert.ok(events().length <= waitingMs / 1000 + 5, `${events().length} lines`)
+      await eventually(() => assert.equal(countedIn(events().map(line => JSON.parse(line))), 10))
+      assert.ok(events().length <= (performance.now() - begin) / 1000 + 2, `${events().length} lines`)
     })
 
     test('one kind hides no other, and what was counted is told at the end', async t => {
       const { env } = await freshDatabase(t, engine)
       const server = await startServer(t, env)
-      defer(t, () => server.kill())
       for (let n = 0; n < 20; n++) await request(`${server.url}/nowhere`)
       await request(`${server.url}/login`, { method: 'POST', headers: FORM, body: 'email=a' })
       await server.stop()
-      const lines = linesOf(server)
-      assert.ok(lines.some(({ status }) => status === 403))
-      const ofKind = lines.filter(({ status, kind }) => status === 404 || kind?.startsWith('404'))
-      assert.equal(
-        ofKind.reduce((sum, { more }) => sum + (more ?? 1), 0),
-        20
-      )
+      assert.equal(countedIn(linesOf(server, '403')), 1)
+      assert.equal(countedIn(linesOf(server, '404')), 20)
     })
   },
   ['sqlite']

@@ -3,13 +3,22 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import { pathToFileURL } from 'node:url'
-import { confirmationForm, identityForm, loginForm, passwordForm, signupForm } from '../../src/accounts/schema.ts'
+import {
+  choiceForm,
+  confirmationForm,
+  forgottenForm,
+  identityForm,
+  loginForm,
+  passwordForm,
+  signupForm
+} from '../../src/accounts/schema.ts'
 import { tokenForm } from '../../src/accounts/tokens/schema.ts'
 import type { AnyForm, FormField } from '../../src/fields.ts'
 import { searchForm } from '../../src/http/search-form.ts'
 import { VIEWS } from '../../src/http/views.ts'
-import { editForm, entryForm, itemForm, quickForm } from '../../src/lists/item-schema.ts'
+import { entryForm, itemForm, quickForm } from '../../src/lists/item-schema.ts'
 import { listForm } from '../../src/lists/list-schema.ts'
+import { siteWithMail } from '../helper/mailbox.ts'
 import { rows } from '../helper/rows.ts'
 import {
   type Attributes,
@@ -20,7 +29,6 @@ import {
   type Reply,
   root,
   type Scope,
-  sharedSite,
   signedIn,
   visibleText
 } from '../helper.ts'
@@ -67,9 +75,16 @@ function casesFor(client: Client & { account: { password: string; email: string 
       good: { email: client.account.email, password: current },
       isSignedIn: false
     },
-    { form: entryForm, page: '/carrinho/', action: '/carrinho/', good: item },
+    {
+      form: forgottenForm,
+      page: '/recuperar',
+      action: '/recuperar',
+      good: { email: client.account.email },
+      isSignedIn: false
+    },
+    { form: entryForm, page: '/carrinho/novo', action: '/carrinho/', good: item },
     { form: quickForm, page: '/carrinho/', action: '/carrinho/', good: { entry: 'leite' } },
-    { form: editForm, page: `/carrinho/artigo/${id}`, action: `/carrinho/artigo/${id}`, good: item },
+    { form: entryForm, page: `/carrinho/artigo/${id}`, action: `/carrinho/artigo/${id}`, good: item },
     { form: listForm, page: '/listas/', action: '/listas/', good: { name: 'Festa' } },
     { form: listForm, page: '/carrinho/opcoes', action: '/carrinho/nome', good: { name: 'Casa' } },
     {
@@ -86,14 +101,14 @@ function casesFor(client: Client & { account: { password: string; email: string 
     },
     { form: confirmationForm, page: '/conta', action: '/conta/sessoes', good: { password: current } },
     { form: confirmationForm, page: '/conta/apagar', action: '/conta/apagar', good: { password: current } },
-    ...['/conta', '/conta/tokens'].map(page => ({
+    {
       form: tokenForm,
-      page,
+      page: '/conta/tokens',
       action: '/conta/tokens',
       good: { name: 'portátil', scope: 'read', days: '30', password: current }
-    })),
+    },
     ...['/procurar', '/listas/'].map(page => ({ form: searchForm, page, action: '/procurar', good: { q: 'leite' } })),
-    { form: searchForm, page: '/sugestoes', action: '/sugestoes', good: { q: 'leite' } }
+    { form: searchForm, page: '/carrinho/habituais?q=leite', action: '/carrinho/habituais', good: { q: 'leite' } }
   ]
 }
 
@@ -118,7 +133,8 @@ const problemAt = (html: string, { id = '' }: Attributes): string =>
   ).trim()
 
 forEachEngine('what a form’s fields say of their limits', engine => {
-  const site = sharedSite(engine)
+  // Without mail nobody is asked whose password is forgotten.
+  const site = siteWithMail(engine)
 
   const member = async (t: Scope) => {
     const client = await signedIn(t, site.server)
@@ -242,7 +258,7 @@ forEachEngine('what a form’s fields say of their limits', engine => {
     const longest = 'x'.repeat(140)
     await client.get('/carrinho/')
     await client.post('/carrinho/', { ...item, product_type: longest, operation: client.hidden('operation') ?? '' })
-    for (const page of ['/procurar', '/listas/', '/sugestoes']) {
+    for (const page of ['/procurar', '/listas/', '/carrinho/habituais?q=leite']) {
       const { text } = await client.get(page)
       const input = typedIn(text).find(({ name }) => name === 'q')
       assert.equal(input?.maxlength, '140', page)
@@ -270,16 +286,17 @@ forEachEngine('what a form’s fields say of their limits', engine => {
 
   test('every form of a schema is looked at here, and every field of those pages is of one', async t => {
     const { client, cases } = await member(t)
-    const looked = new Set(cases.map(({ form }) => form))
-    const features = join(root, 'src/features')
-    for (const feature of readdirSync(features)) {
-      if (!readdirSync(join(features, feature)).includes('schema.ts')) continue
-      const schema = await import(pathToFileURL(join(features, feature, 'schema.ts')).href)
-      for (const [name, form] of Object.entries<AnyForm>(schema)) {
-        if (typeof form?.fields !== 'object' || Object.keys(form.fields).length === 0) continue
-        // The guide’s names alone, for programs.
-        if (form === itemForm) continue
-        assert.ok(looked.has(form), `${feature}/${name}`)
+    // The guide’s names alone, for programs; and the two fields of `passwordForm` that choose a new one.
+    const looked = new Set([...cases.map(({ form }) => form), itemForm, choiceForm])
+    const source = join(root, 'src')
+    const files = readdirSync(source, { recursive: true, encoding: 'utf8' }).filter(name =>
+      /(schema|forms?)\.ts$/.test(name)
+    )
+    for (const file of files) {
+      const exported = await import(pathToFileURL(join(source, file)).href)
+      for (const [name, form] of Object.entries<Partial<AnyForm> | undefined>(exported)) {
+        const hasFields = typeof form?.fields === 'object' && Object.keys(form.fields).length > 0
+        assert.ok(!hasFields || looked.has(form as AnyForm), `${file}: ${name}`)
       }
     }
     for (const page of new Set(cases.map(({ page }) => page))) {

@@ -1,12 +1,10 @@
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
-import { readFileSync } from 'node:fs'
 import http from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { join } from 'node:path'
 import { type TestContext, test } from 'node:test'
-import { LAB_DIR } from '../../lab/lab.ts'
-import { defer, freePort, request, skipWithoutHaproxy, startHaproxy, wait } from '../helper.ts'
+import { startLabBalancer } from '../helper/lab-balancer.ts'
+import { defer, request, skipWithoutHaproxy, wait } from '../helper.ts'
 
 const skip = skipWithoutHaproxy()
 
@@ -31,33 +29,9 @@ async function startMirror(t: TestContext): Promise<number> {
   return (server.address() as AddressInfo).port
 }
 
-/** A real HAProxy with the lab's file as it is, but for where it listens, whom it asks and where its socket is. */
-async function startBalancer(
-  t: TestContext,
-  name: string,
-  mirror: number
-): Promise<{ site: string; statistics: string }> {
-  const own = '127.0.0.1'
-  const values: Record<string, string> = { BIND: own, OWN_IP: own, VIRTUAL_IP: own, BALANCE: 'roundrobin' }
-  const statistics = await freePort()
-  const balancer = await startHaproxy(t, ({ port }) =>
-    readFileSync(join(LAB_DIR, 'config/haproxy', name), 'utf8')
-      // Its own address and the virtual one are the same here.
-      .replace(/^\s*(stats socket|bind \$\{VIRTUAL_IP\}).*$/gm, '')
-      .replace(/\$\{LAB_NET\}\.\d+:\d+/g, `${own}:${mirror}`)
-      .replace(/^(\s*bind) \S+:(80|3306)( transparent)?$/gm, `$1 ${own}:${port}`)
-      .replace(/^(\s*bind) \S+:9999$/gm, `$1 ${own}:${statistics}`)
-      .replace(
-        /\$\{(\w+)\}/g,
-        (_, variable: string) => values[variable] ?? (variable.startsWith('WEIGHT') ? '1' : 'test')
-      )
-  )
-  return { site: balancer.url, statistics: `http://${own}:${statistics}` }
-}
-
 for (const name of ['web.cfg', 'web-report.cfg', 'web-three.cfg']) {
   test(`${name}: what a client says of itself reaches no web server`, { skip }, async t => {
-    const { site } = await startBalancer(t, name, await startMirror(t))
+    const { site } = await startLabBalancer(t, name, await startMirror(t))
     const answer = await request(site, { headers: { ...FORGED, 'X-Own': 'kept' } })
     assert.equal(answer.status, 200, answer.text)
     const seen = answer.json() as string[]
@@ -75,7 +49,7 @@ for (const name of ['web.cfg', 'web-report.cfg', 'web-three.cfg']) {
 test('web.cfg: asks web servers for signs of life for browsers and their scripts, and for no program', {
   skip
 }, async t => {
-  const { site } = await startBalancer(t, 'web.cfg', await startMirror(t))
+  const { site } = await startLabBalancer(t, 'web.cfg', await startMirror(t))
   for (const [headers, isAsked] of [
     [{ accept: 'text/html,application/xhtml+xml' }, true],
     [{ accept: 'application/json', 'sec-fetch-mode': 'cors' }, true],
@@ -91,7 +65,7 @@ test('web.cfg: asks web servers for signs of life for browsers and their scripts
 
 for (const name of ['web.cfg', 'web-report.cfg', 'web-three.cfg', 'db.cfg', 'db-report.cfg']) {
   test(`${name}: whoever is asked for the password of the statistics is told it`, { skip }, async t => {
-    const { site, statistics } = await startBalancer(t, name, await startMirror(t))
+    const { site, statistics } = await startLabBalancer(t, name, await startMirror(t))
     const pages = [`${statistics}/stats`, ...(name === 'web-three.cfg' ? [`${site}/haproxy_stats`] : [])]
     for (const page of pages) {
       // HAProxy hangs up after a 401, and does not say so before.
@@ -120,7 +94,7 @@ test('web.cfg: what carries a key is sent again when a web server breaks off, an
   server.listen(0, '127.0.0.1')
   await once(server, 'listening')
   defer(t, () => server.close())
-  const { site } = await startBalancer(t, 'web.cfg', (server.address() as AddressInfo).port)
+  const { site } = await startLabBalancer(t, 'web.cfg', (server.address() as AddressInfo).port)
   const key = { 'idempotency-key': '8a7d4c0e-3f5b-4c3a-9a57-0c5f0a1f7d11' }
   const form = { 'content-type': 'application/x-www-form-urlencoded' }
   for (const [method, headers, body, isRepeated] of [
@@ -157,7 +131,7 @@ test('web.cfg: what does not fit its buffer is waited for, and so is whoever sen
   server.listen(0, '127.0.0.1')
   await once(server, 'listening')
   defer(t, () => server.close())
-  const { site } = await startBalancer(t, 'web.cfg', (server.address() as AddressInfo).port)
+  const { site } = await startLabBalancer(t, 'web.cfg', (server.address() as AddressInfo).port)
   const send = async (path: string, headers: http.OutgoingHttpHeaders, parts: number, pauseMs: number) => {
     const sent = http.request(`${site}${path}`, {
       method: 'POST',
@@ -185,4 +159,18 @@ test('web.cfg: what does not fit its buffer is waited for, and so is whoever sen
   ]
   assert.deepEqual(await Promise.all(replies), [200, 200, 200, 200])
   assert.deepEqual(asked.sort(), ['/chunked', '/paused', '/slow', '/whole'], 'each is sent on once')
+})
+
+test('web.cfg: a stream of events goes on while it says something every few seconds', { skip }, async t => {
+  const server = http.createServer((_request, response) => {
+    response.writeHead(200, { 'content-type': 'text/event-stream' })
+    response.write('event: alive\ndata: 1\n\n')
+    setTimeout(() => response.end('event: list\ndata: {}\n\n'), 4000)
+  })
+  server.listen(0, '127.0.0.1')
+  await once(server, 'listening')
+  defer(t, () => server.close())
+  const { site } = await startLabBalancer(t, 'web.cfg', (server.address() as AddressInfo).port)
+  const reply = await request(`${site}/eventos`)
+  assert.match(reply.text, /event: alive[\s\S]*event: list/)
 })

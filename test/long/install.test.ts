@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
-import { spawn, spawnSync } from 'node:child_process'
+import { execFile, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { cp, readdir, readFile, symlink } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import { describe, test } from 'node:test'
+import { promisify } from 'node:util'
 import {
-  type CliResult,
   childEnv,
   cliFile,
   defer,
@@ -36,24 +36,14 @@ async function clone(t: Scope): Promise<string> {
   return folder
 }
 
-async function npm(cwd: string, args: string[], env: Env): Promise<CliResult> {
-  const child = track(
-    // What the packages of this very checkout brought is in npm's cache.
-    spawn('npm', [...args, '--prefer-offline', '--no-audit', '--no-fund'], {
-      cwd,
-      env: { ...childEnv(env), ...npmSettings }
-    })
-  )
-  const result: CliResult = { code: null, stdout: '', stderr: '' }
-  child.stdout?.on('data', chunk => {
-    result.stdout += chunk
+/** Fails with what npm said. */
+const npm = (cwd: string, args: string[], env: Env) =>
+  // What the packages of this very checkout brought is in npm's cache.
+  promisify(execFile)('npm', [...args, '--prefer-offline', '--no-audit', '--no-fund'], {
+    cwd,
+    env: { ...childEnv(env), ...npmSettings },
+    maxBuffer: 2 ** 26
   })
-  child.stderr?.on('data', chunk => {
-    result.stderr += chunk
-  })
-  const [code] = await once(child, 'close')
-  return { ...result, code }
-}
 
 async function seeItServe(t: Scope, cwd: string, env: Env, [program = '', ...args] = ['npm', 'start']): Promise<void> {
   const port = await freePort()
@@ -77,7 +67,6 @@ describe('a clone', { concurrency: 2 }, () => {
   for (const { how, args, env } of [
     { how: 'npm install', args: ['install'], env: { NODE_ENV: undefined } },
     { how: 'NODE_ENV=production npm install', args: ['install'], env: { NODE_ENV: 'production' } },
-    { how: 'npm install --omit=dev', args: ['install', '--omit=dev'], env: { NODE_ENV: undefined } },
     { how: 'npm ci --omit=dev', args: ['ci', '--omit=dev'], env: { NODE_ENV: undefined } },
     {
       how: 'npm install --omit=dev --ignore-scripts',
@@ -87,8 +76,7 @@ describe('a clone', { concurrency: 2 }, () => {
   ]) {
     test(`serves after ${how}, which warns of nothing`, async t => {
       const folder = await clone(t)
-      const { code, stdout, stderr } = await npm(folder, args, env)
-      assert.equal(code, 0, stderr)
+      const { stdout, stderr } = await npm(folder, args, env)
       assert.doesNotMatch(`${stdout}${stderr}`, /warn/i)
       await seeItServe(t, folder, env)
     })
@@ -103,15 +91,13 @@ describe('the package, installed elsewhere by npm, which holds each package to i
 }, () => {
   const seeItInstalled = async (t: Scope, source: string) => {
     const folder = await tempFolder(t)
-    const { code, stderr } = await npm(folder, ['install', '--engine-strict', source], {})
-    assert.equal(code, 0, stderr)
+    await npm(folder, ['install', '--engine-strict', source], {})
     await seeItServe(t, folder, {}, [join(folder, 'node_modules/.bin/carrinho'), 'serve'])
   }
 
   test('serves, from the file that npm pack makes', async t => {
     const folder = await tempFolder(t)
-    const packed = await npm(root, ['pack', '--pack-destination', folder], {})
-    assert.equal(packed.code, 0, packed.stderr)
+    await npm(root, ['pack', '--pack-destination', folder], {})
     const [file = assert.fail('no file')] = await readdir(folder)
     await seeItInstalled(t, join(folder, file))
   })

@@ -143,8 +143,8 @@ forEachEngine(
       const { client, page } = await withItem(t, site.server)
       for (const [language, told] of [
         ['pt', 'A fotografia tem mais de 32 MB. Escolha uma mais pequena.'],
-        ['en', 'The picture has more than 32 MB. Choose a smaller one.'],
-        ['es', 'La foto tiene más de 32 MB. Elija una más pequeña.']
+        ['en', 'The picture is larger than 32 MB. Choose a smaller one.'],
+        ['es', 'La foto tiene más de 32 MB. Elige una más pequeña.']
       ] as const) {
         const headers = ofPerson(client, site.server.url, FILE_FORM, {
           'accept-language': language,

@@ -4,10 +4,14 @@ import type { IncomingMessage } from 'node:http'
 import { test } from 'node:test'
 import fc from 'fast-check'
 import type { FastifyInstance, RouteOptions } from 'fastify'
+import { type Path, type RequestDocument, readingOf } from '../helper/api-bodies.ts'
 import { serveHere } from '../helper/in-process.ts'
+import { newMailbox } from '../helper/mailbox.ts'
+import { startOpenIdProvider } from '../helper/openid.ts'
 import { Client, cases, type Reply, request, sessionCookie, signedIn, tokenFor } from '../helper.ts'
 
 const MOST_MS = 50
+const TRIES = 10
 /** What hashing 10 MB takes a processor on which that is the limit; a slower one has longer by as much. */
 const HASH_MS = 7
 /** What a body and the headers of a request may have, with some room for the rest of them. */
@@ -73,60 +77,11 @@ const watched = <T extends object>(it: T, names: Set<string>): T =>
 /** A request with another one of these is none, or another. */
 const OF_THE_CONNECTION = new Set(['connection', 'content-length', 'transfer-encoding', 'expect', 'upgrade'])
 
-interface Document {
-  paths: Record<string, Record<string, Operation>>
-  components: { schemas: Record<string, Schema> }
-}
-interface Operation {
-  parameters?: { name: string; in: string }[]
-  requestBody?: { content: Record<string, { schema: Schema }> }
-}
-
 const escapeJson = (value: string) => JSON.stringify(value).slice(1, -1)
 const escapeForm = (value: string) => value.replace(/[%&+=]/g, encodeURIComponent)
 const milliseconds = () => {
   const { user, system } = process.cpuUsage()
   return (user + system) / 1000
-}
-
-/** Named by a schema: where in a body a value stands. */
-type Path = (string | number)[]
-
-interface Schema {
-  $ref?: string
-  type?: string
-  const?: unknown
-  enum?: unknown[]
-  examples?: unknown[]
-  properties?: Record<string, Schema>
-  required?: string[]
-  items?: Schema
-  anyOf?: Schema[]
-  minimum?: number
-}
-
-/** What a body of the API may hold, and an ordinary one. */
-function readingOf(schemas: Record<string, Schema>) {
-  const resolve = (schema: Schema): Schema =>
-    schema.$ref ? resolve(schemas[schema.$ref.split('/').at(-1) as string] as Schema) : schema
-  const sample = (given: Schema): unknown => {
-    const schema = resolve(given)
-    if (schema.examples) return schema.examples[0]
-    if (schema.anyOf) return sample(schema.anyOf[0] as Schema)
-    if (schema.const !== undefined || schema.enum) return schema.const ?? schema.enum?.[0]
-    if (schema.properties) {
-      return Object.fromEntries((schema.required ?? []).map(name => [name, sample(schema.properties?.[name] ?? {})]))
-    }
-    if (schema.items) return [sample(schema.items)]
-    return schema.type === 'string' ? 'a' : schema.type === 'boolean' ? true : (schema.minimum ?? 1)
-  }
-  const places = (given: Schema, path: Path = []): Path[] => {
-    const schema = resolve(given)
-    const inside = Object.entries(schema.properties ?? {}).flatMap(([name, it]) => places(it, [...path, name]))
-    const each = [...(schema.items ? [schema.items] : []), ...(schema.anyOf ?? [])]
-    return [path, ...inside, ...each.flatMap(it => places(it, schema.items === it ? [...path, 0] : path))]
-  }
-  return { sample, places }
 }
 
 const put = (body: unknown, [name, ...rest]: Path, value: unknown): unknown => {
@@ -148,7 +103,9 @@ test('the longest input of the worst characters takes 50 ms of the processor, in
     asked.set(key, names)
     return names
   }
-  const site = await serveHere(t, (app: FastifyInstance) => {
+  // With them all routes are there. A mail that could not be sent is tried again.
+  const [provider, mailbox] = [await startOpenIdProvider(t), await newMailbox()]
+  const watch = (app: FastifyInstance) => {
     app.addHook('onRoute', route => void routes.push(route))
     app.server.prependListener('request', (request: IncomingMessage) => {
       Object.defineProperty(request, 'headers', { value: watched(request.headers, headers), writable: true })
@@ -158,7 +115,8 @@ test('the longest input of the worst characters takes 50 ms of the processor, in
       if (typeof request.query === 'object') request.query = watched(request.query as object, names)
       if (typeof request.body === 'object' && request.body) request.body = watched(request.body, names)
     })
-  })
+  }
+  const site = await serveHere(t, watch, { ...provider.env, ...mailbox.env })
   const seed = Number(process.env.CARRINHO_TEST_SEED ?? 1)
   const slow: string[] = []
   let number = 0
@@ -169,13 +127,13 @@ test('the longest input of the worst characters takes 50 ms of the processor, in
     return milliseconds() - before
   })
   const most = MOST_MS * Math.max(1, Math.min(...hashes) / HASH_MS)
-  /** Sends each of the known worst and some others, and notes what took too long three times. */
+  /** Sends each of the known worst and some others, and notes what took too long each time. Beside other work once says little. */
   const attack = async (what: string, prepare: (input: Input) => Promise<() => Promise<Reply>>) => {
     number += 1
     for (const input of [...known, ...fc.sample(inputs, { seed: seed + number, numRuns: cases(8) })]) {
       const told = `${what}: ${JSON.stringify(input.runs)}`
       let least = Number.POSITIVE_INFINITY
-      for (let tries = 0; tries < 3 && least > most; tries++) {
+      for (let tries = 0; tries < TRIES && least > most; tries++) {
         const send = await prepare(input)
         const before = milliseconds()
         const { status } = await send().catch(error => assert.fail(`${told}: ${error}`))
@@ -196,10 +154,18 @@ test('the longest input of the worst characters takes 50 ms of the processor, in
 
   for (const { method, url, config } of ofPeople) {
     const path = pathOf(url)
+    // A stream has no end, and nothing to fill in.
+    if (url === '/eventos') continue
     if (method === 'GET') {
       await visitor.get(path)
       await member.get(path)
-      for (const name of askedBy(`GET ${url}`)) {
+      for (const [, name = ''] of url.matchAll(/:(\w+)/g)) {
+        await attack(`GET ${url} :${name}`, async input => {
+          const value = fill(input, HEADER_BYTES, encodeURIComponent)
+          return () => member.get(pathOf(url.replace(`:${name}`, value)))
+        })
+      }
+      for (const name of [...askedBy(`GET ${url}`), ...(url.endsWith('/callback') ? ['state', 'code', 'iss'] : [])]) {
         await attack(`GET ${url}?${name}`, async input => {
           const value = fill(input, HEADER_BYTES, encodeURIComponent)
           return () => member.get(`${path}?${name}=${value}`)
@@ -226,9 +192,9 @@ test('the longest input of the worst characters takes 50 ms of the processor, in
   }
 
   const authorization = `Bearer ${await tokenFor(site, member.account.email, 'write')}`
-  const { paths, components } = (await (await fetch(`${site.url}/api/v1/openapi.json`)).json()) as Document
-  const { sample, places } = readingOf(components.schemas)
-  for (const [template, methods] of Object.entries(paths)) {
+  const document = (await (await fetch(`${site.url}/api/v1/openapi.json`)).json()) as RequestDocument
+  const { sample, places } = readingOf(document)
+  for (const [template, methods] of Object.entries(document.paths)) {
     const path = template.replace(/\{(\w+)\}/g, (_, name) => params[name] ?? '0'.repeat(64))
     for (const [method, { parameters = [], requestBody }] of Object.entries(methods)) {
       const send = (query: string, body?: string) => () =>

@@ -1,11 +1,13 @@
 import assert from 'node:assert/strict'
 import { before, test } from 'node:test'
 import { readConfig } from '../../src/config/config.ts'
-import { firstBefore, listRows, type OpenList } from '../../src/lists/rows.ts'
+import { GUEST } from '../../src/lists/access.ts'
+import { listRows, type OpenList } from '../../src/lists/rows.ts'
 import { openDialect, type Store, storeOn } from '../../src/open-store.ts'
 import { overdue } from '../../src/pruning.ts'
+import type { Run } from '../../src/store/db.ts'
 import { DbSession } from '../../src/store/db-session.ts'
-import type { Dialect, Run } from '../../src/store/dialect.ts'
+import type { Dialect } from '../../src/store/dialect.ts'
 import { noEvents } from '../../src/store/events.ts'
 import { migrate } from '../../src/store/migrate.ts'
 import { deleteOverdue, type Prunable } from '../../src/store/overdue.ts'
@@ -15,6 +17,7 @@ import {
   content,
   forEachEngine,
   freshDatabase,
+  patiently,
   sessionSecret,
   suiteScope,
   type TestDatabase
@@ -37,7 +40,12 @@ const GROWING = [
   'pictures',
   'sessions',
   'tokens',
-  'login_failures'
+  'openid_logins',
+  'login_failures',
+  'list_members',
+  'invitations',
+  'password_resets',
+  'mails'
 ]
 
 /** What looks through all accounts, as that is what it is for; no page and no program waits for any of them. */
@@ -75,8 +83,8 @@ forEachEngine('every statement', engine => {
     const store = storeOn(
       {
         ...dialect,
-        run: (bill, ...statement) => noted((...it) => dialect.run(bill, ...it))(...statement),
-        transaction: (bill, unit) => dialect.transaction(bill, run => unit(noted(run)))
+        run: (context, ...statement) => noted((...it) => dialect.run(context, ...it))(...statement),
+        transaction: (context, unit) => dialect.transaction(context, run => unit(noted(run)))
       },
       config,
       noEvents
@@ -127,6 +135,7 @@ async function askAll(store: Store): Promise<string[]> {
   const items = noting('items', store.items)
   const search = noting('search', store.search)
   const lists = noting('lists', store.lists)
+  const members = noting('members', store.members)
   const history = noting('history', store.history)
   const pictures = noting('pictures', store.pictures)
   const sessions = noting('sessions', store.sessions)
@@ -135,9 +144,12 @@ async function askAll(store: Store): Promise<string[]> {
   const loginFailures = noting('loginFailures', store.loginFailures)
   const servers = noting('servers', store.servers)
   const tokens = noting('tokens', store.tokens)
+  const openIdLogins = noting('openIdLogins', store.openIdLogins)
+  const resets = noting('resets', store.resets)
+  const mails = noting('mails', store.mails)
   const rows = noting('rows', listRows)
 
-  const db = store.begin(60_000)
+  const db = store.begin(Number(patiently(60_000)))
   const now = Date.now()
   const id = SOMEBODY
   const first = { ownerId: id, id: 'first' } as const
@@ -162,21 +174,23 @@ async function askAll(store: Store): Promise<string[]> {
   await accounts.removeLeaving(db, 0)
   await accounts.count(db)
 
-  await items.olderThan(db, id, item.id, 10)
+  await items.newest(db, id, 10, item.id)
   for (const where of [first, other]) {
     await items.onList(db, where)
     await items.onList(db, where, 1)
     await items.list(db, where)
     await items.page(db, where, { before: item.id, limit: 10 })
     await items.some(db, where, [item.id])
-    await items.onListWithOrders(db, where)
+    await items.onListWithOrders(db, { ...where, actorId: id, role: 'owner' })
     await items.find(db, where, item.id)
     await items.find(db, where, 'u1')
     await lists.find(db, where)
     await history.page(db, where, { before: 10, limit: 10 })
+    await history.page(db, where, { before: 10, limit: 10, itemId: item.id })
     await pictures.ofList(db, where, hash)
   }
   await items.uidsOf(db, id, [item.id])
+  await items.tickedBy(db, other.id, id)
   await items.foreignAmong(db, id, [item.id])
   await search.items(db, id, undefined, 10)
   await search.lists(db, id)
@@ -193,12 +207,31 @@ async function askAll(store: Store): Promise<string[]> {
   await pictures.ofAccount(db, id, '', 10)
   await pictures.isNamedByItem(db, id, hash)
   await pictures.isNamedByChange(db, id, hash, now)
+  await pictures.some(db, id, [hash])
+  await search.shared(db, id, 10)
+  await lists.shared(db, id)
+  await lists.versions(db, [id, id + 1])
   await pictures.setUnnamed(db, { accountId: id, hash, unnamedSince: null }, now)
   await pictures.remove(db, { accountId: id, hash, unnamedSince: now })
   await pictures.named(db, [hash])
-  await pictures.beat(db, { id: 'a', name: 'web01', unseen: '', seenAt: now })
+  await pictures.heartbeat(db, { id: 'a', name: 'web01', unseen: '', seenAt: now })
   await pictures.folders(db, now)
   await pictures.removeFolder(db, 'a')
+
+  const invitation = { id: 'a', hash: 'a', listId: id, role: 'writer', createdAt: now, expiresAt: now + 1 } as const
+  const unused = { ...invitation, isReusable: 0, isGuest: 0, usedAt: null, revokedAt: null }
+  await members.numberOf(db, first)
+  await members.roleOn(db, other.id, id)
+  await members.accessTo(db, id, other.id)
+  await members.ofList(db, id)
+  await members.names(db, [id])
+  await members.heirs(db, id)
+  await members.openInvitations(db, id, now)
+  await members.addInvitation(db, unused)
+  await members.replaceUnused(db, unused, now - 1)
+  await members.findInvitation(db, hash, 0)
+  await members.revoke(db, id, 'a', now)
+  await members.addInvitation(db, { ...unused, id: 'b', hash: 'b', isGuest: 1, expiresAt: now + 60_000 })
 
   const session = { idHash: 'a', accountId: id, createdAt: now, lastSeenAt: now, expiresAt: now }
   await sessions.findLive(db, hash, now)
@@ -212,10 +245,11 @@ async function askAll(store: Store): Promise<string[]> {
   const name = { name: 'Pão', shop: '', unit: '', thousandths: 1000, score: 1, boughtAt: now }
   await remembered.best(db, id, 10)
   await remembered.beginningWith(db, id, 'l', 10)
-  await remembered.withNumber(db, id, 10)
+  await remembered.named(db, id, ['leite', '19 crimes'])
   await remembered.withWordBeginning(db, id, 'l', 10)
   await remembered.add(db, { accountId: id, folded: 'pao', ...name })
   await remembered.addTo(db, { accountId: id, folded: 'pao', ...name })
+  await remembered.takeBack(db, id, 'pao')
   await remembered.has(db, id, 'pao')
   await remembered.remove(db, id, 'pao', now)
   await remembered.trim(db, id, 1)
@@ -228,11 +262,12 @@ async function askAll(store: Store): Promise<string[]> {
   await shopOrders.replace(db, { accountId: id, shop: '', ...order }, 1)
   await shopOrders.remove(db, id, '')
   await shopOrders.onLists(db, id)
+  await shopOrders.fields(db, id)
 
   await loginFailures.latest(db, ['s1', 's2'], { since: 0, until: now }, 10)
   await loginFailures.add(db, { id: 'a', subject: 'a', failedAt: now })
   await loginFailures.forget(db, 'a')
-  await servers.beat(db, { id: 'a', name: 'web01', address: '', release: '', seenAt: now })
+  await servers.heartbeat(db, { id: 'a', name: 'web01', address: '', release: '', seenAt: now })
   await servers.seenSince(db, now)
   await servers.remove(db, 'a')
 
@@ -245,25 +280,49 @@ async function askAll(store: Store): Promise<string[]> {
   await tokens.touch(db, 'a', now, now)
   await tokens.revoke(db, id, 'a', now, now)
 
+  await openIdLogins.findAccount(db, hash)
+  await openIdLogins.isJoined(db, id)
+  await openIdLogins.add(db, { id: 'a', accountId: id, issuer: '-', subject: '-', joinedAt: now })
+  await openIdLogins.removeAll(db, id)
+  await resets.add(db, { hash: 'a', accountId: id, createdAt: now, expiresAt: now + 60_000, closedAt: null })
+  await resets.find(db, 'a')
+  await resets.use(db, 'a', now)
+  await resets.closeAll(db, id, now)
+  const mail = { id: 'a', accountId: id, kind: 'reset', language: 'pt', address: null, queuedAt: now } as const
+  await mails.add(db, { ...mail, dueAt: now, tries: 0 })
+  await mails.due(db, now, 10)
+  await mails.putOff(db, { ...mail, dueAt: now, tries: 0 }, { dueAt: now + 1, tries: 1 })
+  await mails.remove(db, 'a')
+
   await db.transaction(async tx => {
     const refs = [
       { ownerId: id, id: 'first' as const },
       { ownerId: id, id: other.id }
     ]
     const [list, there] = (await rows.open(tx, refs, now)) as [OpenList, OpenList]
+    await rows.open(tx, [{ ...first, actorId: GUEST, guestLink: 'b' }], now)
     const removed = { isTemplate: false, name: '', putAwayAt: null, removedAt: now }
     await lists.count(tx, id)
-    await lists.add(tx, { ...firstBefore(id), firstOf: null })
+    await lists.add(tx, { ownerId: id, name: '', isTemplate: false, version: 1, createdAt: now })
     await history.markUndone(tx, list, { after: 0, before: 2 })
     await history.markRedone(tx, list, list.version, { after: 0, before: 2 })
     await pictures.count(tx, id)
     await pictures.add(tx, { accountId: id, hash: 'a', smallHash: 'b', bytes: 1, width: 1, height: 1, addedAt: now })
+    await members.count(tx, id)
+    await members.add(tx, { listId: id, accountId: id + 1, role: 'writer', joinedAt: now })
+    await members.roleIn(tx, id, id + 1)
+    await members.setRole(tx, id, id + 1, 'reader')
+    await members.remove(tx, id, id + 1)
+    await members.use(tx, 'a', now)
+    await members.revokeShared(tx, id, now)
+    await rows.ensure(tx, first, now)
     await rows.all(tx, list)
     await rows.some(tx, list, [item.id])
     await rows.count(tx, list)
     await rows.find(tx, list, [item.id, 'u1'])
     await rows.hasUid(tx, list, ['u1'])
-    await rows.add(tx, list, content())
+    await rows.add(tx, list, [content()])
+    await rows.add(tx, list, [content(), content()])
     await rows.putBack(tx, list, item.id, content())
     await rows.set(tx, list, item.id, content())
     await rows.tick(tx, list, [item.id], now)
@@ -271,6 +330,7 @@ async function askAll(store: Store): Promise<string[]> {
     await rows.move(tx, list, there, [item.id])
     await rows.remove(tx, list, [item.id])
     await rows.removeAll(tx, list, [item])
+    await rows.giveTo(tx, there, id)
     await rows.setList(tx, there, removed)
     await lists.openRemoved(tx, id, there.id)
   })
@@ -279,6 +339,7 @@ async function askAll(store: Store): Promise<string[]> {
 
   for (const what of Object.keys(overdue(now))) await deleteOverdue(db, what as Prunable, 1, 10)
   await belongings.countItems(db, id)
+  await history.disown(db, id)
   for (const one of [...ofList, ...traces, ...ofAccount]) {
     const { last } = await belongings.read(db, one, id, undefined, 1)
     await belongings.read(db, one, id, last ?? 0, 1)
@@ -309,6 +370,10 @@ async function fill(database: TestDatabase): Promise<void> {
       select n, ${owner}, case when n <= ${ACCOUNTS} then n end, '', ${ROWS}, ${now} from ${series(2 * ACCOUNTS)}`,
     `insert into compras (id_cliente, tipo, quantidade, local, list_id, uid)
       select ${owner}, ${named('Leite ')}, 1, 'Mercado', 0, ${named('u')} from ${each}`,
+    `insert into list_members (list_id, account_id, role, joined_at)
+      select ${owner}, ${place} + ${ACCOUNTS}, 'writer', ${now} from ${each}`,
+    `insert into invitations (id, token_hash, list_id, role, created_at, expires_at, is_reusable, is_guest)
+      select ${named('i')}, ${named('h')}, ${owner}, 'writer', ${now}, ${now} + n, 0, 0 from ${each}`,
     `insert into changes (list_id, version, account_id, change_key, digest, kind, item_id, at)
       select ${owner}, ${place}, ${owner}, ${named('k')}, '-', 'add', n, ${now} + n from ${each}`,
     `insert into remembered (account_id, folded, name, shop, unit, thousandths, score, bought_at)
@@ -321,6 +386,12 @@ async function fill(database: TestDatabase): Promise<void> {
       select ${named('h')}, ${owner}, ${now}, ${now}, ${now} + n, 'web01', '-', '-' from ${each}`,
     `insert into tokens (id, account_id, token_hash, name, scope, created_at, forget_at)
       select ${named('t')}, ${owner}, ${named('h')}, '-', 'read', ${now}, ${now} + n from ${each}`,
+    `insert into openid_logins (id, account_id, issuer, subject, joined_at)
+      select ${named('h')}, ${owner}, '-', '-', ${now} from ${each}`,
+    `insert into password_resets (token_hash, account_id, created_at, expires_at)
+      select ${named('h')}, ${owner}, ${now}, ${now} + n from ${each}`,
+    `insert into mails (id, account_id, kind, language, queued_at, due_at, tries)
+      select ${named('m')}, ${owner}, 'reset', 'pt', ${now}, ${now} + n, 0 from ${each}`,
     `insert into login_failures (id, subject, failed_at) select ${named('f')}, ${named('s', owner)}, ${now} + n from ${each}`
   ]) {
     await database.query(sql)

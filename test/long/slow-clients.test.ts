@@ -6,6 +6,7 @@ import {
   eventually,
   forEachEngine,
   freshDatabase,
+  patiently,
   type Scope,
   sharedSite,
   signedIn,
@@ -14,7 +15,12 @@ import {
   wait
 } from '../helper.ts'
 
-const limits = { CLIENT_HEADERS_MS: '600', CLIENT_REQUEST_MS: '1500', CLIENT_READ_MS: '2000' }
+const HEADERS_MS = Number(patiently(600))
+const REQUEST_MS = Number(patiently(1500))
+const READ_MS = Number(patiently(2000))
+const toSend = { CLIENT_HEADERS_MS: String(HEADERS_MS), CLIENT_REQUEST_MS: String(REQUEST_MS) }
+/** Longer than each of them. */
+const LONG_MS = READ_MS + 1000
 
 interface RawClient {
   socket: net.Socket
@@ -47,14 +53,14 @@ function trickle({ socket, ended }: RawClient, text: string): void {
 forEachEngine(
   'a slow client',
   engine => {
-    const site = sharedSite(engine, limits, startServer)
+    const site = sharedSite(engine, { ...toSend, CLIENT_READ_MS: String(READ_MS) }, startServer)
     const slow = (t: Scope) => connect(t, site.server.port)
 
     test('has a limit for its headers', async t => {
       const client = slow(t)
       client.socket.write('GET / HTTP/1.1\r\nhost: x\r\n')
       trickle(client, 'a: b\r\n')
-      assert.ok((await client.ended) >= 600)
+      assert.ok((await client.ended) >= HEADERS_MS)
       assert.match(client.heard(), /^HTTP\/1\.1 408 /)
       assert.match(client.heard(), new RegExp(`x-served-by: ${site.server.name}\r\n`))
       assert.match(client.heard(), /x-request-id: \S+\r\n/)
@@ -65,7 +71,7 @@ forEachEngine(
       client.socket.write('POST /login HTTP/1.1\r\nhost: x\r\ncontent-length: 60000\r\n')
       client.socket.write('content-type: application/x-www-form-urlencoded\r\n\r\n')
       trickle(client, 'a')
-      assert.ok((await client.ended) >= 1500)
+      assert.ok((await client.ended) >= REQUEST_MS)
       assert.match(client.heard(), /HTTP\/1\.1 408 /)
     })
 
@@ -81,7 +87,7 @@ forEachEngine(
 
     test('that says nothing at all is told nothing: a browser would take it for the answer to come', async t => {
       const client = slow(t)
-      assert.ok((await client.ended) >= 600)
+      assert.ok((await client.ended) >= HEADERS_MS)
       assert.equal(client.heard(), '')
     })
 
@@ -89,7 +95,7 @@ forEachEngine(
       const client = slow(t)
       const get = 'GET /health/live HTTP/1.1\r\nhost: x\r\n\r\n'
       client.socket.write(get)
-      await wait(3000)
+      await wait(LONG_MS)
       client.socket.write(get)
       await eventually(() => assert.equal(client.heard().match(/HTTP\/1\.1 200 /g)?.length, 2))
     })
@@ -121,13 +127,12 @@ forEachEngine(
       const database = await freshDatabase(t, engine)
       const proxy = await tcpProxy(t, Number(new URL(database.url as string).port))
       for (const TRUST_PROXY of ['', '127.0.0.1']) {
-        const patient = { DB_CONNECT_MS: '6000', DB_STATEMENT_MS: '6000', DB_REQUEST_MS: '9000', TRUST_PROXY }
-        const quick = { CLIENT_HEADERS_MS: '1000', CLIENT_REQUEST_MS: '1000' }
-        const server = await startServer(t, { ...database.envThrough(proxy.port), ...patient, ...quick })
+        const patient = { DB_CONNECT_MS: '60000', DB_STATEMENT_MS: '60000', DB_REQUEST_MS: '60000' }
+        const server = await startServer(t, { ...database.envThrough(proxy.port), ...patient, ...toSend, TRUST_PROXY })
         const client = await signedIn(t, server)
         proxy.freeze()
         const answer = client.get('/carrinho/')
-        await wait(2500)
+        await wait(LONG_MS)
         await proxy.restore()
         assert.equal((await answer).status, 200)
       }

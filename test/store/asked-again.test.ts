@@ -1,9 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { readConfig } from '../../src/config/config.ts'
-import { openStore } from '../../src/open-store.ts'
-import { noEvents } from '../../src/store/events.ts'
-import { addItem, content, forEachEngine, freshDatabase, sessionSecret } from '../helper.ts'
+import { oneStore } from '../helper/one-store.ts'
+import { addItem, content, forEachEngine, freshDatabase } from '../helper.ts'
 
 /** Every other item is refused with this code, by the database itself. What a sequence gave is not rolled back. */
 const refuseOnce = {
@@ -33,23 +31,14 @@ forEachEngine(
 
     test('is asked for again, and made once, when its connection or what was prepared on it had ended', async t => {
       const database = await freshDatabase(t, engine)
-      const retried: string[] = []
-      const store = await openStore(readConfig({ ...database.env, SESSION_SECRET: sessionSecret }), {
-        ...noEvents,
-        retried: cause => retried.push(cause)
-      })
-      t.after(() => store.dialect.close(0))
+      const { store, accountId, retried } = await oneStore(t, database.env)
       const db = () => store.begin(20_000)
-      const emailKey = 'ana@x.pt'
-      await store.accounts.add(db(), { name: 'Ana', email: emailKey, emailKey, password: '!' })
-      const account = await store.accounts.findByEmailKey(db(), emailKey)
-      assert.ok(account)
       for (const [at, code] of CODES[engine].entries()) {
         for (const statement of refuseOnce[engine](code)) await database.query(statement)
-        const change = { actorId: account.id, key: code, digest: 'd', at: 1 }
+        const change = { actorId: accountId, key: code, digest: 'd', at: 1 }
         await addItem(store, db(), change, content({ shop: code }))
         assert.equal(retried.pop(), code)
-        assert.equal((await store.items.newest(db(), account.id, 20)).length, at + 1, code)
+        assert.equal((await store.items.newest(db(), accountId, 20)).length, at + 1, code)
       }
     })
   },

@@ -1,63 +1,26 @@
 import assert from 'node:assert/strict'
-import { before, describe, test } from 'node:test'
-import { readConfig } from '../../src/config/config.ts'
+import { describe, test } from 'node:test'
 import { readDetail } from '../../src/lists/change-detail.ts'
 import type { Outcome } from '../../src/lists/changes.ts'
-import { openStore, type Store } from '../../src/open-store.ts'
-import type { DbSession } from '../../src/store/db-session.ts'
-import { noEvents } from '../../src/store/events.ts'
-import {
-  addItem,
-  cases,
-  content,
-  forEachEngine,
-  freshDatabase,
-  removeItem,
-  sessionSecret,
-  suiteScope,
-  type TestDatabase
-} from '../helper.ts'
+import { addItem, cases, content, forEachEngine, removeItem, twoStores } from '../helper.ts'
 
 const ROUNDS = cases(30)
 
 forEachEngine('numbered changes', engine => {
-  const scope = suiteScope()
-  let database: TestDatabase
-  /** Two web servers on one database. */
-  let stores: Store[]
-  let works: DbSession[]
-
-  before(async () => {
-    database = await freshDatabase(scope, engine)
-    const config = readConfig({ ...database.env, SESSION_SECRET: sessionSecret })
-    stores = [await openStore(config, noEvents), await openStore(config, noEvents)]
-    for (const store of stores) scope.after(() => store.dialect.close(0))
-    if (engine === 'sqlite') await (await import('../../src/store/migrate.ts')).migrate((stores[0] as Store).dialect)
-    works = stores.map(store => store.begin(60_000))
-  })
-
-  let last = 0
-  const addAccount = async (): Promise<number> => {
-    const [store, db] = [stores[0] as Store, works[0] as DbSession]
-    const emailKey = `a${++last}@example.org`
-    await store.accounts.add(db, { name: 'Ana', email: emailKey, emailKey, password: '!' })
-    const account = await store.accounts.findByEmailKey(db, emailKey)
-    assert.ok(account)
-    return account.id
-  }
+  const site = twoStores(engine)
   const milk = content({ note: 'meio gordo' })
   const asked = (actorId: number, key: string, digest = 'd') => ({ actorId, key, digest, at: Date.now() })
   const told = (outcome: Outcome<{ status: string }>) => ({
     status: outcome.status,
     found: 'detail' in outcome && outcome.detail.items.length > 0
   })
-  const add = async (accountId: number, key: string, item = milk, server = 0) =>
-    told(await addItem(stores[server] as Store, works[server] as DbSession, asked(accountId, key), item))
-  const remove = async (accountId: number, key: string, id: number, server = 0) =>
-    told(await removeItem(stores[server] as Store, works[server] as DbSession, asked(accountId, key), id))
-  const all = (accountId: number) => (stores[1] as Store).items.newest(works[1] as DbSession, accountId, 1000)
+  const add = async (accountId: number, key: string, item = milk, server: 0 | 1 = 0) =>
+    told(await addItem(site.stores[server], site.works[server], asked(accountId, key), item))
+  const remove = async (accountId: number, key: string, id: number, server: 0 | 1 = 0) =>
+    told(await removeItem(site.stores[server], site.works[server], asked(accountId, key), id))
+  const all = (accountId: number) => site.stores[1].items.newest(site.works[1], accountId, 1000)
   const history = async (accountId: number) => {
-    const rows = await database.query(
+    const rows = await site.database.query(
       `select c.version, c.kind, c.change_key, c.item_id, c.detail, l.version as latest from changes c
        join lists l on l.id = c.list_id where l.first_of = ${accountId} order by c.version`
     )
@@ -65,7 +28,7 @@ forEachEngine('numbered changes', engine => {
   }
 
   test('are counted from one on a list that is made by the first of them', async () => {
-    const account = await addAccount()
+    const account = await site.addAccount()
     assert.deepEqual(await add(account, 'k1'), { status: 'done', found: true })
     assert.deepEqual(await add(account, 'k2'), { status: 'done', found: true })
     const rows = await history(account)
@@ -82,7 +45,7 @@ forEachEngine('numbered changes', engine => {
   })
 
   test('of one key and one content are done once, and told so', async () => {
-    const account = await addAccount()
+    const account = await site.addAccount()
     await add(account, 'k')
     assert.deepEqual(await add(account, 'k', milk, 1), { status: 'already', found: true })
     assert.equal((await all(account)).length, 1)
@@ -90,21 +53,21 @@ forEachEngine('numbered changes', engine => {
   })
 
   test('of one key and another content are refused', async () => {
-    const account = await addAccount()
+    const account = await site.addAccount()
     await add(account, 'k')
-    const other = await addItem(stores[1] as Store, works[1] as DbSession, asked(account, 'k', 'e'), milk)
+    const other = await addItem(site.stores[1], site.works[1], asked(account, 'k', 'e'), milk)
     assert.equal(other.status, 'reused')
     assert.equal((await all(account)).length, 1)
     assert.equal((await history(account))[0]?.latest, 1)
   })
 
   test('of two accounts may have the same key', async () => {
-    const accounts = [await addAccount(), await addAccount()]
+    const accounts = [await site.addAccount(), await site.addAccount()]
     for (const account of accounts) assert.equal((await add(account, 'k')).status, 'done')
   })
 
   test('that remove keep what they took away, and say whether it was there', async () => {
-    const account = await addAccount()
+    const account = await site.addAccount()
     const odd = content({
       type: '🥑 "aspas"',
       thousandths: 9_999_000,
@@ -138,7 +101,7 @@ forEachEngine('numbered changes', engine => {
   })
 
   test("never reach another account's items", async () => {
-    const [owner, stranger] = [await addAccount(), await addAccount()]
+    const [owner, stranger] = [await site.addAccount(), await site.addAccount()]
     await add(owner, 'k')
     const [item] = await all(owner)
     assert.deepEqual(await remove(stranger, 'r', item?.id ?? 0), { status: 'done', found: false })
@@ -146,7 +109,7 @@ forEachEngine('numbered changes', engine => {
   })
 
   test('that fail leave no number, no key and no item', async () => {
-    const account = await addAccount()
+    const account = await site.addAccount()
     await add(account, 'before')
     await assert.rejects(add(account, 'k', { ...milk, type: null as never }))
     assert.deepEqual(await add(account, 'k'), { status: 'done', found: true })
@@ -157,8 +120,8 @@ forEachEngine('numbered changes', engine => {
   })
 
   test('take rows that the guide’s application put there', async () => {
-    const account = await addAccount()
-    await database.query(
+    const account = await site.addAccount()
+    await site.database.query(
       `insert into compras (id_cliente, tipo, quantidade, local) values (${account}, 'Pão', 1, 'Padaria')`
     )
     const [item] = await all(account)
@@ -169,13 +132,13 @@ forEachEngine('numbered changes', engine => {
 
   describe('by two writers on two servers', () => {
     test('are numbered without gaps, and become visible in their order', async () => {
-      const account = await addAccount()
+      const account = await site.addAccount()
       const seen: number[] = []
       let isWriting = true
       const follow = (async () => {
         let cursor = 0
         while (isWriting || cursor < 120) {
-          const rows = await database.query(
+          const rows = await site.database.query(
             `select c.version from changes c join lists l on l.id = c.list_id
              where l.first_of = ${account} and c.version > ${cursor} order by c.version`
           )
@@ -184,7 +147,7 @@ forEachEngine('numbered changes', engine => {
           if (!isWriting && rows.length === 0) break
         }
       })()
-      const writer = async (server: number) => {
+      const writer = async (server: 0 | 1) => {
         for (let i = 0; i < 20; i++) {
           await Promise.all([0, 1, 2].map(n => add(account, `w${server}-${i}-${n}`, milk, server)))
         }
@@ -201,8 +164,8 @@ forEachEngine('numbered changes', engine => {
 
     test(`with one key are one change, ${ROUNDS} times out of ${ROUNDS}`, async () => {
       for (let round = 0; round < ROUNDS; round++) {
-        const account = await addAccount()
-        const outcomes = await Promise.all([0, 1, 0, 1, 0, 1].map(server => add(account, 'k', milk, server)))
+        const account = await site.addAccount()
+        const outcomes = await Promise.all(([0, 1, 0, 1, 0, 1] as const).map(server => add(account, 'k', milk, server)))
         assert.deepEqual(outcomes.map(outcome => outcome.status).sort(), [...Array(5).fill('already'), 'done'])
         assert.equal((await all(account)).length, 1)
         assert.equal((await history(account)).length, 1)
@@ -210,12 +173,12 @@ forEachEngine('numbered changes', engine => {
     })
 
     test(`that remove one item: one of them finds it, ${ROUNDS} times out of ${ROUNDS}`, async () => {
-      const account = await addAccount()
+      const account = await site.addAccount()
       for (let round = 0; round < ROUNDS; round++) {
         await add(account, `k${round}`)
         const [item] = await all(account)
         const outcomes = await Promise.all(
-          [0, 1].map(server => remove(account, `r${round}-${server}`, item?.id ?? 0, server))
+          ([0, 1] as const).map(server => remove(account, `r${round}-${server}`, item?.id ?? 0, server))
         )
         assert.deepEqual(outcomes.map(outcome => outcome.found).sort(), [false, true])
       }

@@ -1,41 +1,36 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { before, describe, test } from 'node:test'
+import { noPasswordOf } from '../../src/accounts/queries.ts'
 import { readConfig } from '../../src/config/config.ts'
+import { listRows, type OpenList } from '../../src/lists/rows.ts'
 import { openStore, type Store } from '../../src/open-store.ts'
 import { overdue, prune } from '../../src/pruning.ts'
-import type { DbSession } from '../../src/store/db-session.ts'
-import { noEvents, type StoreEvents } from '../../src/store/events.ts'
+import type { Db, DbSession } from '../../src/store/db-session.ts'
+import { noEvents } from '../../src/store/events.ts'
 import { migrate } from '../../src/store/migrate.ts'
-import { addItem, content, forEachEngine, freshDatabase, removeItem, suiteScope } from '../helper.ts'
+import {
+  addItem,
+  content,
+  forEveryEngine,
+  freshDatabase,
+  patiently,
+  removeItem,
+  sessionSecret,
+  twoStores
+} from '../helper.ts'
 
-const SECRET = 'a secret of the contract suite'
 const DAY_MS = 86_400_000
 
 /** One contract, three databases: whatever the store promises holds on each of them. */
-forEachEngine('the store', engine => {
-  const scope = suiteScope()
+forEveryEngine('the store', engine => {
+  const site = twoStores(engine)
   let store: Store
   let db: DbSession
-  const retried: string[] = []
-  const events: StoreEvents = { ...noEvents, retried: cause => retried.push(cause) }
-
-  before(async () => {
-    const { env } = await freshDatabase(scope, engine)
-    store = await openStore(readConfig({ ...env, SESSION_SECRET: SECRET }), events)
-    scope.after(() => store.dialect.close(0))
-    await migrate(store.dialect)
-    db = store.begin(20_000)
+  before(() => {
+    store = site.stores[0]
+    db = site.works[0]
   })
-
-  let lastAccount = 0
-  const addAccount = async (): Promise<number> => {
-    const emailKey = `customer-${++lastAccount}@example.org`
-    await store.accounts.add(db, { name: 'Ana', email: emailKey, emailKey, password: '!' })
-    const account = await store.accounts.findByEmailKey(db, emailKey)
-    assert.ok(account)
-    return account.id
-  }
   const milk = (accountId: number) => ({ accountId, ...content() })
   const all = (accountId: number) => store.items.newest(db, accountId, 1000)
   const asked = (actorId: number, key: string = randomUUID(), at = Date.now()) => ({
@@ -59,7 +54,7 @@ forEachEngine('the store', engine => {
 
     test('is at version 0 in an empty database', async t => {
       const { env } = await freshDatabase(t, engine, { migrate: false })
-      const empty = await openStore(readConfig({ ...env, SESSION_SECRET: SECRET }), noEvents)
+      const empty = await openStore(readConfig({ ...env, SESSION_SECRET: sessionSecret }), noEvents)
       t.after(() => empty.dialect.close(0))
       assert.equal((await empty.schema(empty.begin())).found, 0)
     })
@@ -82,7 +77,7 @@ forEachEngine('the store', engine => {
     })
 
     test('take a new hash only in place of the one that was verified', async () => {
-      const id = await addAccount()
+      const id = await site.addAccount()
       assert.equal(await store.accounts.upgradePassword(db, id, 'another', 'new'), false)
       assert.equal(await store.accounts.findPassword(db, id), '!')
       assert.equal(await store.accounts.upgradePassword(db, id, '!', 'new'), true)
@@ -92,15 +87,36 @@ forEachEngine('the store', engine => {
     test('are counted, with those that have no hash', async () => {
       const before = await store.accounts.count(db)
       await store.accounts.add(db, { name: 'P', email: 'p@x.pt', emailKey: 'p@x.pt', password: 'plain' })
+      await store.accounts.add(db, { name: 'O', email: 'o@x.pt', emailKey: 'o@x.pt', password: noPasswordOf('a') })
       const after = await store.accounts.count(db)
-      assert.equal(after.accounts, before.accounts + 1)
+      assert.equal(after.accounts, before.accounts + 2)
       assert.equal(after.plaintext, before.plaintext + 1)
+    })
+  })
+
+  describe('logins by OpenID Connect', () => {
+    test('are one account’s each, and end together', async () => {
+      const [ana, rui] = [await site.addAccount(), await site.addAccount()]
+      const row = { accountId: ana, issuer: 'https://id.example', subject: 'ana', joinedAt: Date.now() }
+      await store.openIdLogins.add(db, { ...row, id: 'a' })
+      await store.openIdLogins.add(db, { ...row, id: 'A', accountId: rui })
+      await assert.rejects(store.openIdLogins.add(db, { ...row, id: 'a', accountId: rui }), error =>
+        db.isDuplicate(error)
+      )
+      assert.equal((await store.openIdLogins.findAccount(db, 'a'))?.id, ana)
+      assert.equal((await store.openIdLogins.findAccount(db, 'A'))?.id, rui)
+      await store.openIdLogins.removeAll(db, ana)
+      assert.equal(await store.openIdLogins.findAccount(db, 'a'), undefined)
+      assert.deepEqual(
+        [await store.openIdLogins.isJoined(db, ana), await store.openIdLogins.isJoined(db, rui)],
+        [false, true]
+      )
     })
   })
 
   describe('items', () => {
     test('come back as they went in, whatever is in them', async () => {
-      const accountId = await addAccount()
+      const accountId = await site.addAccount()
       for (const type of [`"; drop table compras; --`, '<script>', '🥑🇵🇹👩‍🍳', 'מלפפון', "L'eau", '\\', '100%_', 'ñ́']) {
         const odd = content({
           type,
@@ -116,14 +132,14 @@ forEachEngine('the store', engine => {
     })
 
     test('of 140 characters outside the basic plane fit', async () => {
-      const accountId = await addAccount()
+      const accountId = await site.addAccount()
       const type = '🥑'.repeat(140)
       await add({ accountId, ...content({ type, shop: type, note: '🥑'.repeat(500), unit: '🥑'.repeat(12) }) })
       assert.equal((await all(accountId))[0]?.type, type)
     })
 
     test('are listed in pages, each once, the newest first', async () => {
-      const accountId = await addAccount()
+      const accountId = await site.addAccount()
       for (let i = 0; i < 25; i++) await add({ ...milk(accountId), thousandths: 1000 * i + 1 })
       const everything = await all(accountId)
       assert.deepEqual(
@@ -131,12 +147,12 @@ forEachEngine('the store', engine => {
         Array.from({ length: 25 }, (_, i) => 25 - i)
       )
       const first = await store.items.newest(db, accountId, 10)
-      const second = await store.items.olderThan(db, accountId, first.at(-1)?.id ?? 0, 10)
+      const second = await store.items.newest(db, accountId, 10, first.at(-1)?.id ?? 0)
       assert.deepEqual([...first, ...second], everything.slice(0, 20))
     })
 
     test('are removed by their owner only', async () => {
-      const [owner, stranger] = [await addAccount(), await addAccount()]
+      const [owner, stranger] = [await site.addAccount(), await site.addAccount()]
       await add(milk(owner))
       const [item] = await all(owner)
       assert.ok(item)
@@ -160,7 +176,7 @@ forEachEngine('the store', engine => {
     })
 
     test('are found until they expire, with their customer', async () => {
-      const accountId = await addAccount()
+      const accountId = await site.addAccount()
       const now = Date.now()
       await store.sessions.add(db, session(accountId, 'until', now + 1000))
       const live = await store.sessions.findLive(db, 'until', now)
@@ -173,7 +189,7 @@ forEachEngine('the store', engine => {
     })
 
     test('are touched and removed', async () => {
-      const accountId = await addAccount()
+      const accountId = await site.addAccount()
       const now = Date.now()
       await store.sessions.add(db, session(accountId, 'touched'))
       await store.sessions.touch(db, 'touched', now, now + 5 * DAY_MS)
@@ -183,7 +199,7 @@ forEachEngine('the store', engine => {
     })
 
     test('of a customer are ended, all but one, or all', async () => {
-      const [mine, other] = [await addAccount(), await addAccount()]
+      const [mine, other] = [await site.addAccount(), await site.addAccount()]
       for (const id of ['a', 'b', 'c']) await store.sessions.add(db, session(mine, `mine-${id}`))
       await store.sessions.add(db, session(other, 'other-a'))
       assert.equal(await store.sessions.removeAll(db, mine, 'mine-b'), 2)
@@ -229,12 +245,12 @@ forEachEngine('the store', engine => {
 
     test('have one row each, which they keep fresh and take along', async () => {
       const since = 5_000_000
-      await store.servers.beat(db, row('b', since, { name: 'web02' }))
-      await store.servers.beat(db, row('a', since))
+      await store.servers.heartbeat(db, row('b', since, { name: 'web02' }))
+      await store.servers.heartbeat(db, row('a', since))
       // Two may have one name; only the case of the id differs, too.
-      await store.servers.beat(db, row('A', since))
-      await store.servers.beat(db, row('gone', since - 1))
-      await store.servers.beat(db, row('b', since + 1, { name: 'web02', address: '[::1]:5000' }))
+      await store.servers.heartbeat(db, row('A', since))
+      await store.servers.heartbeat(db, row('gone', since - 1))
+      await store.servers.heartbeat(db, row('b', since + 1, { name: 'web02', address: '[::1]:5000' }))
       assert.deepEqual((await store.servers.seenSince(db, since)).map(({ id }) => id).sort(), ['A', 'a', 'b'])
       assert.deepEqual((await store.servers.seenSince(db, since))[0], {
         id: 'b',
@@ -253,7 +269,7 @@ forEachEngine('the store', engine => {
     test('removes what is past its time, in batches, and nothing else', async () => {
       const now = Date.now() + 100 * DAY_MS
       const limits = overdue(now)
-      const accountId = await addAccount()
+      const accountId = await site.addAccount()
       const session = { accountId, createdAt: 1, lastSeenAt: 2, madeOn: 'w', userAgent: '', address: '' }
       for (let i = 0; i < 250; i++) {
         await store.sessions.add(db, { ...session, idHash: `old-${i}`, expiresAt: limits.sessions - 1 })
@@ -268,8 +284,8 @@ forEachEngine('the store', engine => {
       await store.loginFailures.add(db, { id: 'old', subject: 'p', failedAt: limits.loginFailures - 1 })
       await store.loginFailures.add(db, { id: 'kept', subject: 'p', failedAt: limits.loginFailures })
       const server = { name: 'w', address: '', release: '1' }
-      await store.servers.beat(db, { ...server, id: 'old-server', seenAt: limits.servers - 1 })
-      await store.servers.beat(db, { ...server, id: 'kept-server', seenAt: limits.servers })
+      await store.servers.heartbeat(db, { ...server, id: 'old-server', seenAt: limits.servers - 1 })
+      await store.servers.heartbeat(db, { ...server, id: 'kept-server', seenAt: limits.servers })
       const token = { accountId, name: 't', scope: 'read' as const, createdAt: 1, expiresAt: null, revokedAt: null }
       for (const [id, forgetAt] of [
         ['old-token', limits.tokens - 1],
@@ -298,7 +314,7 @@ forEachEngine('the store', engine => {
 
   describe('transactions', () => {
     test('take effect together or not at all', async () => {
-      const id = await addAccount()
+      const id = await site.addAccount()
       const failure = new Error('on purpose')
       await assert.rejects(
         db.transaction(async tx => {
@@ -316,29 +332,62 @@ forEachEngine('the store', engine => {
     })
 
     test('do not show what is not committed to other readers', async () => {
-      const id = await addAccount()
+      const id = await site.addAccount()
       await db.transaction(async tx => {
         await store.accounts.setPassword(tx, id, 'half done')
         assert.equal(await store.accounts.findPassword(db, id), '!')
       })
     })
 
-    test('that fail many times over leave the pool whole', async () => {
-      for (let i = 0; i < 30; i++) {
-        await assert.rejects(
-          db.transaction(async tx => {
-            await store.accounts.setPassword(tx, 1, 'x')
-            throw new Error('on purpose')
-          })
+    test('that fail many times over leave a connection for the next one', async () => {
+      const failure = new Error('on purpose')
+      const fail = () =>
+        db.transaction(async tx => {
+          await store.accounts.setPassword(tx, 1, 'x')
+          throw failure
+        })
+      for (let time = 0; time < 30; time++) await assert.rejects(fail(), failure)
+    })
+
+    // The embedded database has one writer at a time.
+    if (engine === 'sqlite') return
+    test('on two lists do not wait for each other, in a table of some hundred rows', async () => {
+      const change = (session: DbSession, actorId: number, act: (tx: Db, list: OpenList) => Promise<unknown>) =>
+        store.changes.decide(session, asked(actorId), { ownerId: actorId, id: 'first' }, async (tx, list) => {
+          await act(tx, list)
+          return { kind: 'tick', detail: { items: [] } }
+        })
+      const accounts: number[] = []
+      for (let n = 0; n < 10; n++) accounts.push(await site.addAccount())
+      for (const id of accounts) {
+        await change(db, id, async (tx, list) => {
+          await listRows.add(
+            tx,
+            list,
+            Array.from({ length: 20 }, () => content())
+          )
+        })
+      }
+      const [ana, rui] = accounts as [number, number]
+      const touchAll = async (tx: Db, list: OpenList) => {
+        const items = await listRows.all(tx, list)
+        assert.equal(items.length, 20)
+        await listRows.tick(
+          tx,
+          list,
+          items.map(({ id }) => id),
+          1
         )
       }
-      const { open, waiting } = store.dialect.gauges()
-      assert.equal(waiting, 0)
-      assert.ok(open <= 10)
+      await change(db, ana, async (tx, list) => {
+        await touchAll(tx, list)
+        const { status } = await change(store.begin(Number(patiently(5000))), rui, touchAll)
+        assert.equal(status, 'done', 'while the other list is held')
+      })
     })
   })
 
-  describe('the bill', () => {
+  describe('a session on the database', () => {
     test('counts round trips and names the node', async () => {
       const own = store.begin()
       await store.items.newest(own, 1, 1)
@@ -346,7 +395,7 @@ forEachEngine('the store', engine => {
       assert.equal(own.roundTrips, 2)
       assert.ok(own.node)
       assert.ok(own.databaseMs > 0)
-      const info = await store.dialect.nodeInfo(2000)
+      const info = await store.dialect.nodeInfo(20_000)
       assert.equal(info.node, own.node)
       assert.equal(info.role, 'primary')
     })
@@ -354,7 +403,7 @@ forEachEngine('the store', engine => {
     // The embedded database answers at once or is busy: there is nothing to wait for.
     if (engine === 'sqlite') return
     test('work past its deadline is refused as unavailable, and runs nothing', async () => {
-      const accountId = await addAccount()
+      const accountId = await site.addAccount()
       const late = store.begin(0)
       await assert.rejects(addItem(store, late, asked(accountId), content()), {
         code: 'database_unavailable'

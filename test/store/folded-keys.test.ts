@@ -1,24 +1,21 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { readConfig } from '../../src/config/config.ts'
-import { foldName } from '../../src/features/suggestions/rules.ts'
+import { foldName } from '../../src/lists/known-names.ts'
 import { shopRules } from '../../src/lists/shops/rules.ts'
-import { openStore } from '../../src/open-store.ts'
-import { noEvents } from '../../src/store/events.ts'
 import { migrate } from '../../src/store/migrate.ts'
-import { fold } from '../../src/text-fold.ts'
-import { forEachEngine, freshDatabase, sessionSecret } from '../helper.ts'
+import { fold } from '../../src/text.ts'
+import { forEachEngine, twoStores } from '../helper.ts'
 
 /** As a release folded them that took these signs for others. */
 const keys = [...'ßæœøłđðþı‘ʼ′`„−'].map(sign => `a${sign}b 1`)
 const shopKeys = [...keys, ...[...'’“”‐–—'].map(sign => `a${sign}b 1`)]
 
 forEachEngine('keys of names that an older release folded', engine => {
-  test('are found under what those names are folded to now, and where both are there the one that has it stays', async t => {
-    const database = await freshDatabase(t, engine)
-    const store = await openStore(readConfig({ ...database.env, SESSION_SECRET: sessionSecret }), noEvents)
-    t.after(() => store.dialect.close(0))
-    await migrate(store.dialect)
+  const site = twoStores(engine)
+
+  test('are found under what those names are folded to now, and where both are there the one that has it stays', async () => {
+    const { database } = site
+    const [store] = site.stores
     const text = (value: string) => `'${value.replace(/'/g, "''")}'`
     const remember = (account: number, key: string, name: string) =>
       database.query(

@@ -9,14 +9,23 @@ import { forEachEngine, freshDatabase, type Scope, type TestDatabase } from '../
 forEachEngine(
   'the lock of a migration',
   engine => {
+    /** Statements that the database has not answered yet. */
+    const unanswered = new Set<Promise<unknown>>()
+
     /** As `leaseLock` of one host, by its own connection to the real database. */
     const host = async (t: Scope, { url }: TestDatabase, clock: ManualClock) => {
       const connection = await mysql.createConnection({ uri: String(url), rowsAsArray: true })
       t.after(() => connection.end())
       const said: string[] = []
       const run = async (sql: string, params: unknown[] = []) => {
-        const [rows] = await connection.query(sql, params)
-        return Array.isArray(rows) ? (rows as unknown[][]) : []
+        const asked = connection.query(sql, params)
+        unanswered.add(asked)
+        try {
+          const [rows] = await asked
+          return Array.isArray(rows) ? (rows as unknown[][]) : []
+        } finally {
+          unanswered.delete(asked)
+        }
       }
       return {
         said,
@@ -25,11 +34,14 @@ forEachEngine(
       }
     }
 
-    /** Moves the clock on in the steps in which a waiting host looks, and lets the database answer in between. */
+    /** Moves the clock on, which stands still while the database has something to answer. */
     const pass = async (clock: ManualClock, ms: number, isOver: () => boolean) => {
       for (let passed = 0; passed < ms && !isOver(); passed += 150) {
         await clock.advance(150)
-        await new Promise(resolve => setTimeout(resolve, 2))
+        while (unanswered.size > 0) {
+          await Promise.allSettled(unanswered)
+          await clock.advance(0)
+        }
       }
     }
 
@@ -70,11 +82,10 @@ forEachEngine(
       const waiting = survivor.lock(async () => {
         isDone = true
       })
-      await pass(clock, 14_500, () => isDone)
-      assert.equal(isDone, false)
       await pass(clock, 60_000, () => isDone)
+      const tookMs = clock.now() - start
+      assert.ok(tookMs > 15_000 && tookMs < 16_000, `it took ${tookMs} ms`)
       await waiting
-      assert.ok(clock.now() - start < 60_000, `${clock.now() - start} ms`)
     })
   },
   ['mariadb']

@@ -24,6 +24,27 @@ forEachEngine('what is taken back', engine => {
     assert.deepEqual(await names(where), ['Pão 2', '✓Leite 2'])
   })
 
+  test('ticks in a row at once, but not what else was done, nor what somebody changed since', async () => {
+    const { where, ids } = await listWith('a', 'b', 'c')
+    const [a = 0, b = 0, c = 0] = ids
+    const tick = async (done: number[]) => versionOf(await one.carts.tick(one.db, where, { done }))
+    const [first, , last] = [await tick([a]), await tick([a]), await tick([b])]
+    const range = { first: first ?? 0, last: last ?? 0 }
+    await tick([c])
+    const undoTicks = (asked: typeof range, key?: string) => two.history.undoTicks(two.db, where, asked, key)
+    assert.deepEqual(await undoTicks({ ...range, first: 1 }), { status: 'notThere' }, 'an addition is among them')
+    assert.deepEqual(await undoTicks({ ...range, last: 99 }), { status: 'notThere' })
+    const undone = await undoTicks(range, 'k')
+    assert.deepEqual(await names(where), ['b 2', 'a 2', '✓c 2'])
+    assert.deepEqual(await undoTicks(range, 'k'), { ...undone, status: 'already' })
+    assert.deepEqual(await undoTicks(range), { status: 'undone' })
+    assert.equal((await undo(where, versionOf(undone))).status, 'done')
+    assert.deepEqual((await names(where)).sort(), ['✓a 2', '✓b 2', '✓c 2'])
+    await two.carts.tick(two.db, where, { open: [a] })
+    assert.deepEqual(await undoTicks(range), { status: 'overtaken' })
+    assert.deepEqual((await names(where)).sort(), ['a 2', '✓b 2', '✓c 2'], 'none of them')
+  })
+
   test('a tick, an addition, a quantity, a clear, an edit, and the undo itself', async () => {
     const { where, ids } = await listWith('a', 'b')
     const [a = 0, b = 0] = ids
@@ -204,15 +225,15 @@ forEachEngine('the history of a list', engine => {
     const { where, ids } = await listWith('a')
     const [a = 0] = ids
     const { list } = await view(where)
-    const old = { type: 'Leite', quantity: 3, shop: 'Loja', note: '' }
-    const key = { digest: 'd', account_id: where.ownerId, list_id: list.id }
-    for (const [version, kind, id] of [
-      [2, 'add', a + 1000],
-      [3, 'remove', a + 1000]
+    const id = a + 1000
+    const old = JSON.stringify({ type: 'Leite', quantity: 3, shop: 'Loja', note: '' })
+    for (const [version, kind] of [
+      [2, 'add'],
+      [3, 'remove']
     ]) {
       await site.database.query(
         `insert into changes (list_id, version, account_id, change_key, digest, kind, item_id, detail, at)
-         values (${key.list_id}, ${version}, ${key.account_id}, 'o${version}', 'd', '${kind}', ${id}, '${JSON.stringify(old)}', ${Date.now()})`
+         values (${list.id}, ${version}, ${where.ownerId}, 'o${version}', 'd', '${kind}', ${id}, '${old}', ${Date.now()})`
       )
     }
     await site.database.query(`update lists set version = 3 where id = ${list.id}`)
@@ -224,7 +245,7 @@ forEachEngine('the history of a list', engine => {
       ]
     )
     assert.equal((await two.history.undo(two.db, where, 3)).status, 'done')
-    assert.deepEqual((await item(where, a + 1000)).thousandths, 3000)
+    assert.equal((await item(where, id)).thousandths, 3000)
   })
 
   test('gives programs what changed since, with what is gone', async () => {

@@ -1,14 +1,12 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { readConfig } from '../../src/config/config.ts'
-import { type ListAccess, ownList } from '../../src/lists/access.ts'
+import { ownList } from '../../src/lists/access.ts'
 import { historyRules } from '../../src/lists/history.ts'
 import { cartRules } from '../../src/lists/items.ts'
 import { listRules } from '../../src/lists/lists.ts'
-import { openStore } from '../../src/open-store.ts'
-import { noEvents } from '../../src/store/events.ts'
 import { thing, versionOf } from '../helper/families.ts'
-import { forEachEngine, freshDatabase, sessionSecret, tcpProxy } from '../helper.ts'
+import { oneStore } from '../helper/one-store.ts'
+import { forEachEngine, freshDatabase, tcpProxy } from '../helper.ts'
 
 forEachEngine(
   'a change whose answer is lost',
@@ -30,18 +28,10 @@ forEachEngine(
         lost++
         return 'lose'
       })
-      const retried: string[] = []
-      const store = await openStore(
-        readConfig({ ...database.envThrough(proxy.port), SESSION_SECRET: sessionSecret, DB_POOL: '1' }),
-        { ...noEvents, retried: cause => retried.push(cause) }
-      )
-      t.after(() => store.dialect.close(0))
+      const { store, accountId, retried } = await oneStore(t, database.envThrough(proxy.port))
       const [carts, history, lists] = [cartRules(store), historyRules(store), listRules(store)]
       const db = () => store.begin(20_000)
-      const emailKey = 'ana@example.org'
-      await store.accounts.add(db(), { name: 'Ana', email: emailKey, emailKey, password: '!' })
-      const accountId = (await store.accounts.findByEmailKey(db(), emailKey))?.id as number
-      const where: ListAccess = ownList(accountId)
+      const where = ownList(accountId)
       const made = await lists.make(db(), accountId, { name: 'Outra' })
       assert.ok('listId' in made)
 

@@ -1,8 +1,5 @@
 import assert from 'node:assert/strict'
-import { createHash } from 'node:crypto'
-import { mkdtempSync } from 'node:fs'
-import { readdir, readFile, rename, utimes, writeFile } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
+import { readFile, rename, utimes, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { after, test } from 'node:test'
 import { openFiles } from '../../src/files/files.ts'
@@ -11,60 +8,53 @@ import { hashesIn } from '../../src/lists/pictures/hashes.ts'
 import { pictureRules } from '../../src/lists/pictures/rules.ts'
 import { sweep } from '../../src/lists/pictures/sweep.ts'
 import { family, versionOf } from '../helper/families.ts'
-import { cases, forEachEngine, photo } from '../helper.ts'
+import { cases, filesIn, folderOfFiles, forEachEngine, hashOf, photo } from '../helper.ts'
 
 const DAY_MS = 24 * 60 * 60_000
 
 forEachEngine('pictures and their files', engine => {
   const { site, one, two, listWith, item } = family(engine)
-  const folder = mkdtempSync(join(tmpdir(), 'carrinho-'))
-  // Two web servers on one folder.
-  const files = [0, 1].map(() =>
-    openFiles({ path: folder, isOwn: true, limitMs: 60_000 }, { changed() {}, damaged() {} })
-  )
+  const folder = folderOfFiles()
+  const open = () => openFiles({ path: folder, isOwn: true, limitMs: 60_000 }, { changed() {}, damaged() {} })
+  /** Two web servers on one folder. */
+  const files = [open(), open()] as const
   after(() => {
     for (const each of files) each.close()
   })
-  const rulesOn = (server: 0 | 1) => pictureRules(site.stores[server], files[server] as (typeof files)[0])
-  const sweepOn = (server: 0 | 1, options = {}) =>
-    sweep(site.stores[server], files[server] as (typeof files)[0], { whole: true, ...options })
+  const rulesOn = (server: 0 | 1) => pictureRules(site.stores[server], files[server])
+  const sweepOn = (server: 0 | 1) => sweep(site.stores[server], files[server], { whole: true })
 
-  const names = async () =>
-    (await readdir(folder, { recursive: true })).filter(name => /^..\/./.test(name)).map(name => name.slice(3))
   const pathOf = (hash: string) => join(folder, hash.slice(0, 2), hash)
-  const makeOld = async (ageMs = 2 * DAY_MS) => {
-    const then = new Date(Date.now() - ageMs)
-    for (const name of await names()) await utimes(join(folder, name.slice(0, 2), name), then, then)
+  const makeOld = async () => {
+    const then = new Date(Date.now() - 2 * DAY_MS)
+    for (const name of await filesIn(folder)) await utimes(join(folder, name.slice(0, 2), name), then, then)
   }
   const addPhoto = async (where: Parameters<typeof item>[0], id: number, sent?: Buffer, server: 0 | 1 = 0) => {
     const outcome = await rulesOn(server).add(site.works[server], where, id, sent ?? (await photo()))
     assert.ok('hash' in outcome && outcome.hash, JSON.stringify(outcome))
     return { hash: outcome.hash, version: outcome.version }
   }
-  const isWhole = async (hash: string) => {
-    const content = await readFile(pathOf(hash))
-    return createHash('sha256').update(content).digest('hex') === hash
-  }
+  const isWhole = async (hash: string) => hashOf(await readFile(pathOf(hash))) === hash
 
   test('a file that a row names is never swept, however old; one that none names is, after a day', async () => {
     const { where, ids } = await listWith('iogurte')
     const { hash } = await addPhoto(where, ids[0] as number)
-    const orphan = (await files[0]?.keep([Buffer.from('of a write that failed')]))?.[0] ?? ''
+    const orphan = (await files[0].keep([Buffer.from('of a write that failed')]))[0] ?? ''
     assert.equal(await sweepOn(1), 0)
-    assert.ok((await names()).includes(orphan), 'not yet')
+    assert.ok((await filesIn(folder)).includes(orphan), 'not yet')
     await makeOld()
     assert.equal(await sweepOn(1), 1)
-    const left = await names()
+    const left = await filesIn(folder)
     assert.ok(left.includes(hash) && !left.includes(orphan))
     assert.ok(await isWhole(hash))
     // What a writer left that died is no file; what a sweep left that died is put back where it is named, and taken away else.
     await rename(pathOf(hash), `${pathOf(hash)}.aside`)
     await writeFile(`${pathOf(hash)}.0123456789ab.draft`, 'half')
-    assert.ok(await files[1]?.read(hash), 'read all the same')
+    assert.ok(await files[1].read(hash), 'read all the same')
     await makeOld()
     await sweepOn(0)
-    assert.ok(await files[1]?.read(hash))
-    assert.ok(!(await names()).some(name => name.endsWith('.draft')))
+    assert.ok(await files[1].read(hash))
+    assert.ok(!(await filesIn(folder)).some(name => name.endsWith('.draft')))
   })
 
   test('a picture that was taken off is kept as long as that can be undone, and then forgotten', async () => {
@@ -92,7 +82,7 @@ forEachEngine('pictures and their files', engine => {
     await makeOld()
     await sweepOn(1)
     assert.deepEqual(await rows(), [])
-    assert.ok(!(await names()).includes(hash))
+    assert.ok(!(await filesIn(folder)).includes(hash))
   })
 
   test('the same picture is added while it is swept: whoever was told that it is there finds it', async () => {
@@ -106,7 +96,7 @@ forEachEngine('pictures and their files', engine => {
       await makeOld()
       const [added] = await Promise.all([addPhoto(where, id, sent, 1), sweepOn(0), sweepOn(1)])
       assert.equal(added.hash, hash)
-      assert.ok(await files[0]?.read(hash), 'the file is there')
+      assert.ok(await files[0].read(hash), 'the file is there')
       await sweepOn(0)
       assert.ok(await isWhole(hash))
     }

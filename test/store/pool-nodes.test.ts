@@ -29,7 +29,7 @@ test('a node that falls silent is given up: whoever waits on it is told, and the
   assert.ok(failure instanceof ConnectionLost, 'the statement has ended')
   assert.deepEqual(silent, ['node0'])
   assert.ok(connections.every(({ node, isDead }) => isDead === (node === 'node0')))
-  assert.equal(other.isGone(), false)
+  assert.equal(other.isClosed(), false)
 })
 
 test('a node that takes its time is left alone, as long as it gives a sign of life', async () => {
@@ -41,7 +41,7 @@ test('a node that takes its time is left alone, as long as it gives a sign of li
   const watched = connections.find(connection => connection !== busy)
   await clock.advance(200)
   assert.ok((watched?.checks ?? 0) > 10, 'it is asked again and again')
-  assert.equal(busy.isGone(), false)
+  assert.equal(busy.isClosed(), false)
 })
 
 test('a node that answers on other connections is not silent; another of them is kept to ask it', async () => {

@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { Connection } from '../../src/store/connection.ts'
+import type { Run } from '../../src/store/db.ts'
 import { DbSession } from '../../src/store/db-session.ts'
-import type { Dialect, Run } from '../../src/store/dialect.ts'
+import type { Dialect } from '../../src/store/dialect.ts'
 import { Pooled } from '../../src/store/drivers/pooled.ts'
 import { noEvents, type StoreEvents } from '../../src/store/events.ts'
 import { ConnectionLost, NoConnection } from '../../src/store/pool/errors.ts'
@@ -35,9 +36,9 @@ function makeWork(
     run,
     async check() {},
     describe: () => assert.fail('nobody asks'),
-    isGone: () => false,
+    isClosed: () => false,
     destroy,
-    onGone() {}
+    onClose() {}
   }
   const pooled = new Pooled({
     connect: async () => connection,
@@ -50,7 +51,7 @@ function makeWork(
   t.after(() => pooled.pool.close(0))
   const dialect = {
     run: pooled.run.bind(pooled),
-    spelling: { builderOver: (run: Run) => ({ delete: () => ({ where: () => run('delete', [], false) }) }) },
+    flavor: { builderOver: (run: Run) => ({ delete: () => ({ where: () => run('delete', [], false) }) }) },
     settle: async () => void told.push(['settled']),
     verdict: (error: unknown) => (error instanceof ConnectionLost ? 'unknown' : 'again')
   } as unknown as Dialect

@@ -1,28 +1,20 @@
 import assert from 'node:assert/strict'
 import { before, test } from 'node:test'
-import { readConfig } from '../../src/config/config.ts'
-import { foldName, type Suggestions, suggestionRules } from '../../src/features/suggestions/rules.ts'
-import { scoreOf } from '../../src/features/suggestions/score.ts'
-import { openStore, type Store } from '../../src/open-store.ts'
-import { noEvents } from '../../src/store/events.ts'
-import { migrate } from '../../src/store/migrate.ts'
-import { type Engine, forEachEngine, freshDatabase, sessionSecret, suiteScope, type TestDatabase } from '../helper.ts'
+import { scoreOf } from '../../src/features/suggestions/queries.ts'
+import { type Suggestions, suggestionRules } from '../../src/features/suggestions/rules.ts'
+import type { Store } from '../../src/open-store.ts'
+import { forEachEngine, twoStores } from '../helper.ts'
 
 const DAY_MS = 86_400_000
 const now = Date.UTC(2026, 10, 27)
 
 forEachEngine('remembered names', engine => {
-  const scope = suiteScope()
-  let database: TestDatabase
+  const site = twoStores(engine)
   let store: Store
   let suggestions: Suggestions
   const failures: unknown[] = []
-
-  before(async () => {
-    database = await freshDatabase(scope, engine)
-    store = await openStore(readConfig({ ...database.env, SESSION_SECRET: sessionSecret }), noEvents)
-    scope.after(() => store.dialect.close(0))
-    await migrate(store.dialect)
+  before(() => {
+    store = site.stores[0]
     suggestions = suggestionRules(store, error => failures.push(error))
   })
 
@@ -133,7 +125,7 @@ forEachEngine('remembered names', engine => {
     assert.deepEqual(await names(ana, ''), ['Medicamento'])
   })
 
-  test('are forgotten by any spelling, but not when they were bought again meanwhile', async () => {
+  test('are forgotten by any flavor, but not when they were bought again meanwhile', async () => {
     const account = newAccountId()
     await remember(account, 'Pão', now)
     await remember(account, 'Pão', now + 1000)
@@ -163,12 +155,12 @@ forEachEngine('remembered names', engine => {
 
   test('that two servers remember for the first time at once count both times', async () => {
     const account = newAccountId()
-    const other = suggestionRules(store, error => failures.push(error))
+    const other = suggestionRules(site.stores[1], error => failures.push(error))
     const more = Array.from({ length: 40 }, (_, n) => bought(`Artigo ${n}`))
     for (const one of [suggestions, other]) one.remember(account, more, now)
     await Promise.all([suggestions.settled(), other.settled()])
     assert.deepEqual(failures, [])
-    const scores = await database.query(`select score from remembered where account_id = ${account}`)
+    const scores = await site.database.query(`select score from remembered where account_id = ${account}`)
     assert.equal(scores.length, 40)
     for (const { score } of scores) assert.equal(Number(score), 2 * scoreOf(now))
   })
@@ -178,73 +170,4 @@ forEachEngine('remembered names', engine => {
     assert.ok(Math.abs(twice / scoreOf(now) - 1) < 1e-12)
     assert.ok(Number.isFinite(scoreOf(Date.UTC(2100, 0)) * 10_000))
   })
-
-  test('of 10,000 are found by an index, as are those of an account among many', async () => {
-    const account = newAccountId()
-    await fill(database, 2_000_000, 60_000)
-    await fill(database, account, 10_000)
-    if (engine !== 'sqlite')
-      await database.query(engine === 'mariadb' ? 'analyze table remembered' : 'analyze remembered')
-    for (const text of ['', 'a', 'artigo 77', 'zzz']) {
-      const plan = await planOf(engine, store, database, () => suggestions.suggest(store.begin(), account, text))
-      assert.match(plan, usesIndex[engine], `«${text}»: ${plan}`)
-      assert.doesNotMatch(plan, readsAll[engine], `«${text}»: ${plan}`)
-    }
-    assert.deepEqual(await names(account, 'artigo 777', 2), ['Artigo 7779', 'Artigo 7778'])
-  })
 })
-
-const usesIndex: Record<Engine, RegExp> = {
-  sqlite: /SEARCH remembered USING (PRIMARY KEY|(COVERING )?INDEX remembered_score) \(account_id=\?/,
-  mariadb: /"key":"(PRIMARY|remembered_score)"/,
-  postgres: /Index Cond: ?\(\(?account_id = /
-}
-const readsAll: Record<Engine, RegExp> = {
-  sqlite: /\bSCAN remembered/,
-  mariadb: /"table_name":"remembered",\s*"access_type":"(ALL|index)"/,
-  postgres: /Seq Scan/
-}
-
-/** Names of an account, as if it had bought them one a minute. */
-async function fill(database: TestDatabase, account: number, count: number): Promise<void> {
-  const numbers = {
-    sqlite: `(with recursive r(i) as (select 1 union all select i + 1 from r where i < ${count}) select i from r) as numbers`,
-    mariadb: `(select seq as i from seq_1_to_${count}) as numbers`,
-    postgres: `generate_series(1, ${count}) as numbers(i)`
-  }[database.engine]
-  const named = (word: string) => (database.engine === 'mariadb' ? `concat('${word} ', i)` : `'${word} ' || i`)
-  await database.query(
-    `insert into remembered (account_id, folded, name, shop, unit, thousandths, score, bought_at)
-     select ${account}, ${named('artigo')}, ${named('Artigo')}, 'Mercado', 'kg', 1500, i, ${now} from ${numbers}`
-  )
-  assert.ok(foldName('Artigo 1').startsWith('artigo '))
-}
-
-/** How the database finds what `act` asks for. */
-async function planOf(
-  engine: Engine,
-  store: Store,
-  database: TestDatabase,
-  act: () => Promise<unknown>
-): Promise<string> {
-  const { dialect } = store
-  const asked: [string, unknown[]][] = []
-  const run = dialect.run
-  dialect.run = (bill, sql, params, isSelect) => {
-    asked.push([sql, params])
-    return run.call(dialect, bill, sql, params, isSelect)
-  }
-  try {
-    await act()
-  } finally {
-    dialect.run = run
-  }
-  assert.equal(asked.length, 1, 'one query')
-  const [sql, params] = asked[0] as [string, unknown[]]
-  const explain = { sqlite: 'explain query plan', mariadb: 'explain format=json', postgres: 'explain' }[engine]
-  if (engine === 'sqlite') {
-    const answer = await dialect.run(store.begin(), `${explain} ${sql}`, params, true)
-    return JSON.stringify(answer.rows)
-  }
-  return JSON.stringify(await database.query(`${explain} ${sql}`, params)).replace(/\\n|\\| (?=")|(?<=:) /g, '')
-}

@@ -1,54 +1,29 @@
 import assert from 'node:assert/strict'
 import { before, test } from 'node:test'
-import { readConfig } from '../../src/config/config.ts'
 import { ownList } from '../../src/lists/access.ts'
 import { type Carts, cartRules } from '../../src/lists/items.ts'
-import { withListeners } from '../../src/lists/listeners.ts'
 import { groupByShop, unordered } from '../../src/lists/shops/groups.ts'
 import { MAX_SHOPS, type Shops, shopRules } from '../../src/lists/shops/rules.ts'
-import { openStore, type Store } from '../../src/open-store.ts'
-import { noEvents } from '../../src/store/events.ts'
-import { migrate } from '../../src/store/migrate.ts'
-import { forEachEngine, freshDatabase, sessionSecret, suiteScope, type TestDatabase } from '../helper.ts'
+import type { Store } from '../../src/open-store.ts'
+import { forEachEngine, twoStores } from '../helper.ts'
 
 const minute = 60_000
 const now = Date.UTC(2026, 10, 27)
 
 forEachEngine('the order of shops', engine => {
-  const scope = suiteScope()
-  let database: TestDatabase
+  const site = twoStores(engine)
   let store: Store
   let shops: Shops
   let others: Shops
   let carts: Carts
   const failures: unknown[] = []
-
-  before(async () => {
-    database = await freshDatabase(scope, engine)
-    const open = async () => {
-      const opened = await openStore(readConfig({ ...database.env, SESSION_SECRET: sessionSecret }), noEvents)
-      scope.after(() => opened.dialect.close(0))
-      return opened
-    }
-    store = await open()
-    await migrate(store.dialect)
-    shops = shopRules(store, error => failures.push(error))
-    others = engine === 'sqlite' ? shops : shopRules(await open(), error => failures.push(error))
-    carts = cartRules(withListeners(store, [shops.listen]))
+  before(() => {
+    store = site.stores[0]
+    ;[shops, others] = site.stores.map(each => shopRules(each, error => failures.push(error))) as [Shops, Shops]
+    store.changes.listen(shops.listen)
+    carts = cartRules(store)
   })
 
-  let lastAccount = 0
-  const newAccount = async () => {
-    lastAccount += 1
-    await store.accounts.add(store.begin(), {
-      name: 'Ana',
-      email: `ana${lastAccount}@example.pt`,
-      emailKey: `ana${lastAccount}@example.pt`,
-      password: 'x'
-    })
-    const account = await store.accounts.findByEmailKey(store.begin(), `ana${lastAccount}@example.pt`)
-    return account?.id ?? 0
-  }
   const add = async (accountId: number, names: string, shop: string) => {
     for (const type of names.split(' ')) {
       await carts.addItems(store.begin(), ownList(accountId), [{ type, thousandths: 1000, unit: '', shop, note: '' }])
@@ -69,7 +44,7 @@ forEachEngine('the order of shops', engine => {
     shops.moveName(store.begin(), accountId, shop, name, before === '' ? 'end' : { before })
 
   test('is by name until it is set, and then as it was set, also for shops that come later', async () => {
-    const account = await newAccount()
+    const account = await site.addAccount()
     await add(account, 'a', 'Talho')
     await add(account, 'b', 'Lidl, Aldi')
     await add(account, 'c', '')
@@ -83,7 +58,7 @@ forEachEngine('the order of shops', engine => {
   })
 
   test('within a shop is set by name, and survives the items', async () => {
-    const account = await newAccount()
+    const account = await site.addAccount()
     await add(account, 'Pão Leite Ovos', 'Lidl')
     assert.equal(await namesIn(account, 'lidl'), 'Leite Ovos Pão')
     assert.deepEqual(await move(account, 'LIDL', 'pao', 'ovos'), ['Leite', 'Pão'])
@@ -102,7 +77,7 @@ forEachEngine('the order of shops', engine => {
   })
 
   test('keeps what several move at the same moment, over two servers, each once however often it is sent', async () => {
-    const account = await newAccount()
+    const account = await site.addAccount()
     await add(account, 'a b c d e f g h', 'Lidl')
     await move(account, 'Lidl', 'h', '')
     const moves = ['b', 'd', 'f'].map(name => [name, 'a'] as const)
@@ -121,7 +96,7 @@ forEachEngine('the order of shops', engine => {
   })
 
   test('is each account’s own, and of no use to another', async () => {
-    const [mine, theirs] = [await newAccount(), await newAccount()]
+    const [mine, theirs] = [await site.addAccount(), await site.addAccount()]
     await add(mine, 'a b', 'Segredo')
     await move(mine, 'Segredo', 'b', 'a')
     assert.equal(await allOf(theirs), '')
@@ -133,7 +108,7 @@ forEachEngine('the order of shops', engine => {
   })
 
   test('comes with a list, in one query, whatever is on it and before it has a first change', async () => {
-    const account = await newAccount()
+    const account = await site.addAccount()
     const view = async () => {
       const db = store.begin()
       const found = await carts.view(db, ownList(account))
@@ -158,7 +133,7 @@ forEachEngine('the order of shops', engine => {
   })
 
   test('is learned when what was ticked off is cleared, and not before', async () => {
-    const account = await newAccount()
+    const account = await site.addAccount()
     await add(account, 'pao leite ovos', 'Lidl')
     const where = ownList(account)
     const idOf = new Map((await carts.view(store.begin(), where))?.items.map(({ id, type }) => [type, id]))
@@ -178,7 +153,7 @@ forEachEngine('the order of shops', engine => {
   })
 
   test('that was set by hand is moved by two trips, not by one, nor by one told twice', async () => {
-    const account = await newAccount()
+    const account = await site.addAccount()
     await add(account, 'a b c', 'Lidl')
     await move(account, 'Lidl', 'c', '')
     await walk(account, 'c a b', 'Lidl', now)
@@ -189,7 +164,7 @@ forEachEngine('the order of shops', engine => {
   })
 
   test('is not learned by who does not want it', async () => {
-    const account = await newAccount()
+    const account = await site.addAccount()
     await shops.setLearning(store.begin(), account, false)
     assert.equal((await shops.all(store.begin(), account)).learns, false)
     await walk(account, 'a b', 'Lidl', now)
@@ -200,7 +175,7 @@ forEachEngine('the order of shops', engine => {
   })
 
   test('is forgotten, name by name or whole', async () => {
-    const account = await newAccount()
+    const account = await site.addAccount()
     await walk(account, 'c b a', 'Lidl', now)
     await shops.moveShop(store.begin(), account, 'Lidl', 'end')
     assert.equal(await shops.forget(store.begin(), account, 'LIDL', 'B'), true)
@@ -214,7 +189,7 @@ forEachEngine('the order of shops', engine => {
   })
 
   test(`is kept for ${MAX_SHOPS} shops`, async () => {
-    const account = await newAccount()
+    const account = await site.addAccount()
     const ticked = Array.from({ length: MAX_SHOPS + 3 }, (_, shop) =>
       ['a', 'b'].map((type, index) => ({ type, shop: `Loja ${shop}`, doneAt: now + index }))
     )
@@ -226,11 +201,11 @@ forEachEngine('the order of shops', engine => {
   })
 
   test('that cannot be read is as if it were not there', async () => {
-    const account = await newAccount()
+    const account = await site.addAccount()
     await add(account, 'b a', 'Lidl')
     await move(account, 'Lidl', 'b', 'a')
     for (const nonsense of ['', 'x', '{}', '[1]', 'null', '{"shop":1,"names":[]}', '[{"at":1}]']) {
-      await database.query(
+      await site.database.query(
         `update shop_orders set ordered = '${nonsense}', trips = '${nonsense}' where account_id = ${account}`
       )
       assert.equal(await namesIn(account, 'Lidl'), 'a b', nonsense)

@@ -5,8 +5,9 @@ import type { AddressInfo } from 'node:net'
 import { text } from 'node:stream/consumers'
 import { describe, type TestContext, test } from 'node:test'
 import { ask, askOnce, readJson } from '../../web/shared/ask.ts'
+import { withinMs as patience } from '../helper/patience.ts'
 
-const withinMs = 5_000
+const withinMs = patience.answer
 
 async function serve(t: TestContext, answer: RequestListener): Promise<string> {
   const server = createServer(answer).listen(0, '127.0.0.1')
@@ -81,20 +82,11 @@ test('a question is repeated with the same words until the site is back', async 
     heard.push(`${request.method} ${await text(request)}`)
     response.writeHead(heard.length < 3 ? 503 : 201).end('{"status":"added"}')
   })
-  let waits = 0
-  const answer = await ask(url, {
-    method: 'POST',
-    body: new URLSearchParams({ operation: 'k1' }),
-    withinMs,
-    forMs: 60_000,
-    onWait: () => {
-      waits += 1
-    }
-  })
+  const body = new URLSearchParams({ operation: 'k1' })
+  const answer = await ask(url, { method: 'POST', body, withinMs, forMs: 60_000 })
   assert.ok(answer)
   assert.equal(readJson(answer).status, 'added')
   assert.deepEqual(heard, Array(3).fill('POST operation=k1'))
-  assert.equal(waits, 2)
 })
 
 test('a question is given up when its time has passed', async t => {
@@ -103,6 +95,7 @@ test('a question is given up when its time has passed', async t => {
     asked += 1
     response.writeHead(503).end()
   })
-  assert.equal(await ask(url, { withinMs, forMs: 600 }), undefined)
-  assert.equal(asked, 2)
+  // Any time more, and how often it is asked is up to the machine.
+  assert.equal(await ask(url, { withinMs, forMs: 0 }), undefined)
+  assert.equal(asked, 1)
 })

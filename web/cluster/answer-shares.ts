@@ -84,7 +84,7 @@ function newRow(mark: Mark, isNode: boolean): Row {
   name.append(chip(mark, isNode), ` ${mark.name}`)
   const count = make('td')
   const share = make('td', 'share')
-  const bar = make('span', isNode ? 'bar node' : 'bar')
+  const bar = make('span', isNode ? 'chart-bar node' : 'chart-bar')
   bar.dataset.colour = String(mark.colour)
   const percent = make('span')
   share.append(bar, percent)

@@ -9,7 +9,7 @@ const half = 20
 const failed = { text: '✕', colour: 'bad' } as const
 
 /** A fixed number of cells, filled in the order of sending. When it is full its oldest line goes. */
-export class AnswerStrip extends HTMLElement {
+class AnswerStrip extends HTMLElement {
   private at = 0
 
   connectedCallback(): void {
@@ -24,7 +24,8 @@ export class AnswerStrip extends HTMLElement {
       this.at -= line
     }
     const cell = this.children[this.at] as Element
-    if (this.at % half < 5) cell.classList.add('early')
+    // Its label then goes to the right, where there is room for it.
+    if (this.at % half < half / 2) cell.classList.add('early')
     this.at += 1
     cell.classList.add('asked')
     return cell

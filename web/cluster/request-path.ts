@@ -11,7 +11,7 @@ class RequestPath extends HTMLElement {
     if (address) setText(get(step, '.more'), balancer ? say('cluster.js.heldBy', { name: balancer }) : '')
     this.step('balancer', balancer)
     this.step('web', server, chip(serverMark, false))
-    this.step('database', node ?? say('cluster.js.noNode'), nodeMark && chip(nodeMark, true))
+    this.step('database', node ?? say('cluster.js.noAnswer'), nodeMark && chip(nodeMark, true))
     get(this, '#direct').hidden = balancer !== undefined
   }
 

@@ -225,7 +225,7 @@ export function createWriter({ canSignUp, changed, compared }: Options): Writer 
       if (rows && doing === 'cleaning') become('cleaned')
       return rows === undefined
     }
-    const { fields } = await readForm('/carrinho/', '/apagar_artigo')
+    const { fields } = await readForm('/carrinho/', '/carrinho/marcar')
     if (!fields) return true
     const removalOf = ({ id, tipo }: Row): Write => ({
       kind: 'remove',
@@ -247,7 +247,7 @@ export function createWriter({ canSignUp, changed, compared }: Options): Writer 
     if (!fields) return
     const item = `${book.mark} ${book.next}`
     book.next += 1
-    const typed = { product_type: item, quantity: '1', local: say('cluster.js.shop') }
+    const typed = { product_type: item, quantity: '1', local: say('cluster.js.demonstration') }
     book.pending = { kind: 'add', item, tries: 0, fields: { ...fields, ...typed } }
   }
 

@@ -1,40 +1,40 @@
-import { accountOfPage, fieldsOf, signIn, takeToken } from '../shared/account.ts'
-import { ask, readJson } from '../shared/ask.ts'
+import { type NewRow, newEntry } from '../outbox/entry.ts'
+import { outbox } from '../outbox/page.ts'
+import { fieldsOf } from '../shared/account.ts'
 import { isComposing } from '../shared/composing.ts'
 import { get, make } from '../shared/dom.ts'
-import { mintKey } from '../shared/keys.ts'
 import { say } from '../shared/texts.ts'
+import type { ItemList } from './item-list.ts'
+import type { Offered } from './list-changes.ts'
 import { toast } from './toast-region.ts'
 
-const withinMs = 10_000
-const writeForMs = 120_000
 /** Sooner, nobody has to be told that it takes time. */
 const slowMs = 400
 
 type TypedField = HTMLInputElement | HTMLTextAreaElement
 
-/** Around a form that adds: sends without a reload, repeats under the same key, and keeps what was typed until it is safe. */
+/** As they are shown where nothing can read them yet. */
+const linesOf = (text: string): NewRow[] =>
+  text
+    .split('\n')
+    .filter(line => line.trim())
+    .map(type => ({ type: type.trim(), amount: '' }))
+
+/** Around a form that adds: sends without a reload, and keeps what was typed until it is safe. */
 class AddItem extends HTMLElement {
   private isSending = false
-  /** The last try ended without an answer: the same key has to be used again, or the item could be added twice. */
-  private isUnsettled = false
-  private sendLabel = ''
 
   connectedCallback(): void {
-    this.sendLabel = this.sendButton.textContent ?? ''
     this.addEventListener('submit', event => {
       event.preventDefault()
       void this.send()
     })
     this.addEventListener('keydown', this.sendByKey)
-    addEventListener('pageshow', this.renewKey)
-    addEventListener('pageshow', this.showTyped)
+    this.addEventListener('click', this.takeAlong)
   }
 
   disconnectedCallback(): void {
     this.removeEventListener('keydown', this.sendByKey)
-    removeEventListener('pageshow', this.renewKey)
-    removeEventListener('pageshow', this.showTyped)
   }
 
   private get form(): HTMLFormElement {
@@ -49,19 +49,14 @@ class AddItem extends HTMLElement {
     return this.querySelectorAll<TypedField>('.field input, .field textarea')
   }
 
-  private get key(): HTMLInputElement {
-    return get(this, 'input[name="operation"]')
-  }
-
-  /** Back to a page kept in memory: its key may have been used. */
-  private readonly renewKey = ({ persisted }: PageTransitionEvent): void => {
-    if (persisted && !this.isSending && !this.isUnsettled) this.key.value = mintKey()
-  }
-
-  /** What the browser brings back after Back is to be seen. */
-  private readonly showTyped = (): void => {
-    const isTyped = Array.from(this.inputs).some(input => input.value !== input.defaultValue)
-    if (isTyped) this.closest('details')?.setAttribute('open', '')
+  /** To the page with a field for each thing goes what was written here. */
+  private readonly takeAlong = ({ target }: Event): void => {
+    const link = (target as Element).closest<HTMLAnchorElement>('.fields a')
+    const text = this.inputs[0]?.value ?? ''
+    if (!link || !text) return
+    const url = new URL(link.href)
+    url.searchParams.set('entry', text)
+    link.href = url.href
   }
 
   /** Where a telephone's key says "send" it does, also in a field of several lines; with Shift it begins another line. */
@@ -76,49 +71,56 @@ class AddItem extends HTMLElement {
 
   private async send(): Promise<void> {
     if (this.isSending) return
-    // Taken once: every repetition carries the same words under the same key.
-    const body = new URLSearchParams(fieldsOf(this.form))
+    const list = document.querySelector('item-list')
+    if (!list) return
+    if (!outbox.hasRoom()) return this.showState(say('list.js.tooMany'), true)
+    const { csrf_token: _, operation: __, ...fields } = fieldsOf(this.form)
+    const { entry: text = '' } = fields
+    const rows = this.querySelector('quick-hints')?.rows ?? linesOf(text)
+    const entry = newEntry({ ...list.origin, action: '', fields, name: linesOf(text)[0]?.type ?? '', rows })
     this.setSending(true)
     const slow = setTimeout(() => this.showState(say('list.js.adding')), slowMs)
-    const answer = await ask(this.form.getAttribute('action') ?? '', {
-      method: 'POST',
-      headers: { accept: 'application/json', 'x-account': accountOfPage() },
-      body,
-      withinMs,
-      forMs: writeForMs,
-      onWait: () => {
-        clearTimeout(slow)
-        this.showState(say('list.js.retrying'))
-      }
+    const goOn = () => {
+      clearTimeout(slow)
+      this.setSending(false)
+    }
+    let isSafe = false
+    const outcome = await outbox.note(entry, () => {
+      // It goes as soon as it can, and the next thing can be written.
+      isSafe = true
+      goOn()
+      this.empty()
+      list.changes.tellWaiting(entry)
     })
-    clearTimeout(slow)
-    this.setSending(false)
-    this.isUnsettled = !answer
-    this.sendButton.textContent = answer ? this.sendLabel : say('list.js.retry')
-    if (!answer) return this.showState(say('list.js.gaveUp'), true)
-    if (answer.isSignedOut) return signIn()
-
-    const result = readJson(answer)
-    if (answer.ok) return this.finish(result)
-    takeToken(result.csrfToken)
-    if (typeof result.operation === 'string') this.key.value = result.operation
-    const isShown = this.showErrors((result.fields ?? {}) as Record<string, string>)
-    this.showState(isShown ? '' : String(result.message ?? say('list.js.failed')), true)
+    if (!isSafe) goOn()
+    if (!outcome) return list.refresh()
+    const { ok, json } = outcome
+    if (ok) {
+      if (!isSafe) this.empty()
+      return this.tell(list, json)
+    }
+    if (isSafe) return
+    const isShown = this.showErrors((json.fields ?? {}) as Record<string, string>)
+    this.showState(isShown ? '' : String(json.message ?? say('list.js.failed')), true)
   }
 
-  private async finish({ message, version }: Record<string, unknown>): Promise<void> {
+  private empty(): void {
     this.showErrors({})
     this.showState('')
     this.form.reset()
-    // The other form had the same one.
-    for (const key of document.querySelectorAll<HTMLInputElement>('add-item input[name="operation"]')) {
-      key.value = mintKey()
-    }
     this.inputs[0]?.focus()
     this.dispatchEvent(new CustomEvent('item-added', { bubbles: true }))
-    const list = document.querySelector('item-list')
-    toast(String(message), 'success', list && typeof version === 'number' ? () => list.undo(version) : undefined)
-    await list?.showNewest()
+  }
+
+  private async tell(list: ItemList, { message, version, action }: Record<string, unknown>): Promise<void> {
+    const offered = action as Offered | undefined
+    toast(
+      String(message),
+      'success',
+      typeof version === 'number' ? () => list.changes.undo(version) : undefined,
+      offered && { text: offered.text, act: () => list.changes.follow(offered) }
+    )
+    await list.showNewest(version)
   }
 
   private setSending(isSending: boolean): void {

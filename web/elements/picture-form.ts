@@ -1,18 +1,18 @@
-import { signIn } from '../shared/account.ts'
-import { ask } from '../shared/ask.ts'
+import { newEntry } from '../outbox/entry.ts'
+import { addEntry, isLasting } from '../outbox/storage.ts'
+import { accountOfPage, signIn } from '../shared/account.ts'
+import { askOnce } from '../shared/ask.ts'
 import { get, make, parsePage } from '../shared/dom.ts'
+import { mintKey } from '../shared/keys.ts'
+import { shrink } from '../shared/shrink.ts'
 import { say } from '../shared/texts.ts'
 
 const withinMs = 60_000
-const forMs = 180_000
-/** As the server keeps it. */
-const side = 1600
-const quality = 0.85
 
-/**
- * Around the form that adds a picture: makes it small before it is sent, and sends it again under the same key until there is
- * an answer, which is the page itself.
- */
+/** That of `/listas/7/artigo/3/fotografias`. */
+const listOf = (address: string): string => address.replace(/\/artigo\/.*/, '')
+
+/** Around the form that adds a picture: makes it small before it is sent. Without an answer it waits in the outbox. */
 class PictureForm extends HTMLElement {
   private isSending = false
 
@@ -34,25 +34,37 @@ class PictureForm extends HTMLElement {
     const { input } = this
     const chosen = input.files?.[0]
     this.showState(say('picture.js.shrinking'))
+    const small = chosen && (await shrink(chosen))
     const body = new FormData(form)
-    if (chosen) body.set(input.name, await shrink(chosen), 'fotografia')
+    if (small) body.set(input.name, small, input.name)
     this.showState(say('picture.js.sending'))
-    const answer = await ask(form.getAttribute('action') ?? '', {
-      method: 'POST',
-      headers: { accept: 'text/html' },
-      body,
-      withinMs,
-      forMs,
-      onWait: () => this.showState(say('picture.js.retrying'))
-    })
-    this.setSending(false)
-    if (!answer) return this.showState(say('picture.js.gaveUp'), true)
-    if (answer.isSignedOut) {
-      // After the login, the page says that it has to be chosen again.
-      history.replaceState(null, '', '?escolher=1')
-      return signIn()
+    const address = form.getAttribute('action') ?? ''
+    const answer = await askOnce(address, { method: 'POST', headers: { accept: 'text/html' }, body, withinMs })
+    if (answer && !answer.isSignedOut) {
+      this.setSending(false)
+      return this.showPage(answer.text, input)
     }
-    this.showPage(answer.text, input)
+    const isKept = small !== undefined && (await this.keep(address, String(body.get('operation')), small))
+    if (answer) {
+      // The list's page tells what was kept. What could not be has to be chosen again, as this one says.
+      history.replaceState(null, '', isKept ? `${listOf(address)}/` : '?escolher=1')
+      return signIn(isKept || undefined)
+    }
+    this.setSending(false)
+    if (!isKept) return this.showState(say('picture.js.gaveUp'), true)
+    form.reset()
+    get<HTMLInputElement>(form, 'input[name="operation"]').value = mintKey()
+    this.showState(say('picture.js.kept'))
+    document.dispatchEvent(new Event('entry-added'))
+  }
+
+  /** Has the outbox send it, under the key of this try, which may have been done. False: this browser keeps nothing. */
+  private async keep(address: string, key: string, content: Blob): Promise<boolean> {
+    const list = listOf(address)
+    const what = { account: accountOfPage(), list, action: address.slice(list.length + 1), fields: {} }
+    const entry = newEntry({ ...what, name: this.getAttribute('name') ?? '', file: { name: this.input.name, content } })
+    await addEntry({ ...entry, key })
+    return isLasting()
   }
 
   /** What came is the page after it, or the same one with what is wrong. What was chosen stays chosen. */
@@ -79,27 +91,6 @@ class PictureForm extends HTMLElement {
 
   private showState(text: string, isWrong = false): void {
     get(this, '.state').replaceChildren(make('p', isWrong ? 'wrong' : '', text))
-  }
-}
-
-/** A JPEG of the size that is kept, upright; as it is where the browser cannot read it, or it is small already. */
-async function shrink(file: File): Promise<Blob> {
-  try {
-    // Not where a browser is too old for it, or does not know the format: the server does it then, or says what is wrong.
-    const image = await createImageBitmap(file, { imageOrientation: 'from-image' })
-    const scale = Math.min(1, side / Math.max(image.width, image.height))
-    const canvas = document.createElement('canvas')
-    canvas.width = Math.max(1, Math.round(image.width * scale))
-    canvas.height = Math.max(1, Math.round(image.height * scale))
-    const context = canvas.getContext('2d')
-    if (!context) return file
-    context.fillStyle = '#fff'
-    context.fillRect(0, 0, canvas.width, canvas.height)
-    context.drawImage(image, 0, 0, canvas.width, canvas.height)
-    const small = await new Promise<Blob | null>(resolve => canvas.toBlob(resolve, 'image/jpeg', quality))
-    return small && (scale < 1 || small.size < file.size) ? small : file
-  } catch {
-    return file
   }
 }
 

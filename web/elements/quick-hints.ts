@@ -1,9 +1,10 @@
 import { asEntry } from '../../src/lists/as-text.ts'
-import { formatAmount, ONE } from '../../src/lists/quantity.ts'
-import { readingsOf } from '../../src/lists/quick-entry/amount.ts'
+import { amountBeside, ONE } from '../../src/lists/quantity.ts'
+import { knownReading } from '../../src/lists/quick-entry/amount.ts'
 import { type Entries, readEntries } from '../../src/lists/quick-entry/entries.ts'
 import type { Entry } from '../../src/lists/quick-entry/line.ts'
-import { fold } from '../../src/text-fold.ts'
+import { fold } from '../../src/text.ts'
+import type { NewRow } from '../outbox/entry.ts'
 import { accountOfPage } from '../shared/account.ts'
 import { askOnce, readJson } from '../shared/ask.ts'
 import { get, make } from '../shared/dom.ts'
@@ -44,6 +45,10 @@ class QuickHints extends HTMLElement {
     return get(this.closest('form') ?? document, 'textarea')
   }
 
+  private get hasLines(): boolean {
+    return /\n/.test(this.input.value.trim())
+  }
+
   private get language(): Language {
     return languageOfPage().slice(0, 2) as Language
   }
@@ -52,13 +57,23 @@ class QuickHints extends HTMLElement {
     const shops = Array.from(document.querySelectorAll<HTMLElement>('item-list section'), it => it.dataset.shop ?? '')
     const read = readEntries(this.input.value, { shops })
     if (!read.ok) return read
-    const onList = Array.from(document.querySelectorAll('item-list .what .i'), it => fold(it.textContent ?? ''))
+    const onList = Array.from(document.querySelectorAll('item-list .i'), it => fold(it.textContent ?? ''))
     const names = new Set([...onList, ...Array.from(this.names)])
     const entries = read.entries.map((entry, index) => {
-      const known = readingsOf(read.texts[index] ?? '').find(({ name }) => names.has(fold(name)))
+      const known = knownReading(read.texts[index] ?? '', entry.name, names)
       return known ? { ...entry, ...known, said: { ...entry.said, quantity: known.thousandths !== ONE } } : entry
     })
     return { ...read, entries }
+  }
+
+  /** What was written, as a list shows it. */
+  get rows(): NewRow[] | undefined {
+    const read = this.read()
+    if (!read.ok) return undefined
+    return read.entries.map(({ name, thousandths, unit }) => ({
+      type: name,
+      amount: amountBeside(thousandths, unit, this.language)
+    }))
   }
 
   private readonly clear = (): void => {
@@ -84,6 +99,15 @@ class QuickHints extends HTMLElement {
     if (!read.ok) return []
     const left =
       read.left.length > 0 ? [make('p', 'understood', say('list.js.left', { texts: read.left.join(' · ') }))] : []
+    if (read.entries.length > 1 && !this.hasLines) {
+      const things = read.entries.map(({ name, thousandths, unit, shop }) => {
+        const amount = amountBeside(thousandths, unit, this.language)
+        return [amount, name, shop && `@${shop}`].filter(Boolean).join(' ')
+      })
+      const line = make('p', 'understood', things.join(' · '))
+      line.setAttribute('translate', 'no')
+      return [line]
+    }
     if (read.entries.length > 1) {
       const ticked = read.entries.filter(({ done }) => done).length
       const lines = say('list.js.lines', { count: read.entries.length })
@@ -93,11 +117,8 @@ class QuickHints extends HTMLElement {
     if (!entry || !(entry.said.quantity || entry.said.shop || entry.done)) return left
     const line = make('p', 'understood')
     line.setAttribute('translate', 'no')
-    line.append(
-      make('b', '', entry.name),
-      ' ',
-      make('span', '', formatAmount(entry.thousandths, entry.unit, this.language))
-    )
+    const amount = amountBeside(entry.thousandths, entry.unit, this.language)
+    line.append(make('b', '', entry.name), ' ', make('span', '', amount))
     for (const part of [entry.shop, entry.done ? say('list.basket') : '']) {
       if (part) line.append(' ', make('span', 'at', part))
     }
@@ -107,9 +128,9 @@ class QuickHints extends HTMLElement {
   private async suggest(): Promise<void> {
     const mine = this.asked
     const read = this.read()
-    const [entry] = read.ok ? read.entries : []
+    const [entry, second] = read.ok ? read.entries : []
     // Whoever wrote a shop has said it all.
-    if (!entry || entry.said.shop || /\n/.test(this.input.value.trim())) return this.show(this.understood(), [])
+    if (!entry || second || entry.said.shop || this.hasLines) return this.show(this.understood(), [])
     const url = `${this.getAttribute('src')}?q=${encodeURIComponent(entry.name)}`
     const headers = { accept: 'application/json', 'x-account': accountOfPage() }
     const answer = await askOnce(url, { headers, withinMs })
@@ -129,10 +150,10 @@ class QuickHints extends HTMLElement {
   private chip({ name, shop, quantity, unit }: Suggestion, { said, ...written }: Entry, text: string): HTMLLIElement {
     const isSaid = said.quantity && !fold(name).startsWith(fold(text) || ' ')
     const item = { ...written, name, shop, ...(isSaid ? {} : { thousandths: quantity * ONE, unit }) }
-    const amount = formatAmount(item.thousandths, item.unit, this.language)
+    const amount = amountBeside(item.thousandths, item.unit, this.language)
     const button = make('button', 'chip', name)
     button.type = 'button'
-    const rest = [amount, shop].filter(part => part && part !== '1').join(' · ')
+    const rest = [amount, shop].filter(Boolean).join(' · ')
     if (rest) button.append(' ', make('small', '', rest))
     button.addEventListener('click', () => this.take(asEntry(item, this.language)))
     const row = make('li')
@@ -151,4 +172,9 @@ class QuickHints extends HTMLElement {
   }
 }
 
+declare global {
+  interface HTMLElementTagNameMap {
+    'quick-hints': QuickHints
+  }
+}
 customElements.define('quick-hints', QuickHints)

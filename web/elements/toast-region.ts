@@ -1,3 +1,4 @@
+import { isComposing } from '../shared/composing.ts'
 import { get, make } from '../shared/dom.ts'
 import { say } from '../shared/texts.ts'
 
@@ -6,44 +7,137 @@ const shownMs = 8_000
 type Kind = 'success' | 'error' | 'info'
 type Undo = () => Promise<void>
 
+/** Another button beside a message. */
+interface Action {
+  text: string
+  act: () => Promise<void>
+}
+
 /**
- * Where the page says what happened, the one place that screen readers listen to: over the page, so that nothing under the
- * thumb moves. What can be taken back stays until something else is said.
+ * Where a list's page says what happened, the one place that screen readers listen to: at the window's bottom edge, so that no
+ * control is covered and nothing moves under the thumb. What can be undone stays until something else is done.
  */
 class ToastRegion extends HTMLElement {
   private timer?: number
-  private roomPx = 0
+  /** What was done on this page and can be undone, the latest last. */
+  private readonly undos: Undo[] = []
+  /** Where the keyboard was when this was said. */
+  private origin: Element | null = null
 
   connectedCallback(): void {
-    if (this.querySelector('.undoable')) this.makeRoom()
+    if (this.isOver && !this.querySelector('button')) this.hideLater()
+    document.addEventListener('keydown', this.onKey)
+    for (const act of ['click', 'input']) document.addEventListener(act, this.onAct, true)
+    for (const change of ['resize', 'scroll']) window.visualViewport?.addEventListener(change, this.stayAboveKeyboard)
   }
 
-  /** The end of the page can be read above it. Never less again: that would move what is under the thumb. */
-  private makeRoom(): void {
-    this.roomPx = Math.max(this.roomPx, this.offsetHeight)
-    document.body.style.paddingBottom = `${this.roomPx}px`
+  disconnectedCallback(): void {
+    document.removeEventListener('keydown', this.onKey)
+    for (const act of ['click', 'input']) document.removeEventListener(act, this.onAct, true)
+    for (const change of ['resize', 'scroll'])
+      window.visualViewport?.removeEventListener(change, this.stayAboveKeyboard)
   }
 
-  show(text: string, kind: Kind, undo?: Undo): void {
-    this.className = 'toast'
+  show(text: string, kind: Kind, undo?: Undo, action?: Action): void {
+    this.origin = this.contains(document.activeElement) ? null : document.activeElement
     const note = make('div', `note ${kind}`)
     note.append(make('p', '', text))
+    if (action) note.append(this.button('plain act', action.text, action.act))
     if (undo) {
-      const button = make('button', 'plain undo', say('list.js.undo'))
-      button.type = 'button'
-      button.addEventListener('click', () => {
-        button.setAttribute('aria-disabled', 'true')
-        void undo()
-      })
-      note.classList.add('undoable')
+      this.undos.push(undo)
+      const button = this.button('plain act undo', say('list.js.undo'), () => this.undo(undo))
+      button.setAttribute('aria-keyshortcuts', 'Control+Z')
       note.append(button)
     }
     this.replaceChildren(note)
-    this.makeRoom()
     clearTimeout(this.timer)
-    if (!undo) this.timer = setTimeout(() => this.replaceChildren(), shownMs)
+    if (!undo && !action) this.hideLater()
+  }
+
+  private hideLater(): void {
+    this.timer = setTimeout(() => this.hide(), shownMs)
+  }
+
+  private button(className: string, text: string, act: () => Promise<void>): HTMLButtonElement {
+    const button = make('button', className, text)
+    button.type = 'button'
+    button.addEventListener('click', () => {
+      button.setAttribute('aria-disabled', 'true')
+      void act()
+    })
+    return button
+  }
+
+  /** On other pages a message stands in the page, which would move. */
+  private get isOver(): boolean {
+    return this.matches('.bar + toast-region')
+  }
+
+  private hide(): void {
+    clearTimeout(this.timer)
+    const hadFocus = this.contains(document.activeElement)
+    this.replaceChildren()
+    if (hadFocus) (this.origin as HTMLElement | null)?.focus()
+  }
+
+  private undo(undo: Undo): Promise<void> {
+    const at = this.undos.indexOf(undo)
+    if (at >= 0) this.undos.splice(at, 1)
+    return undo()
+  }
+
+  /** Something else is done, and what can be undone is no longer offered; an error stays, unless it is tapped itself. */
+  private readonly onAct = ({ target }: Event): void => {
+    const on = target as Element
+    const isHere = this.contains(on)
+    if (this.isOver && (isHere ? !on.closest('button') : !this.querySelector('.error'))) this.hide()
+  }
+
+  /** A phone's keyboard lies over the page, and would hide what is fixed to the bottom edge. */
+  private readonly stayAboveKeyboard = (): void => {
+    if (!window.visualViewport) return
+    const { height, offsetTop } = window.visualViewport
+    const hidden = document.documentElement.clientHeight - height - offsetTop
+    this.style.setProperty('--keyboard', `${Math.max(0, Math.round(hidden))}px`)
+  }
+
+  private readonly onKey = (event: KeyboardEvent): void => {
+    const { key, ctrlKey, metaKey, shiftKey, altKey, target } = event
+    if (isComposing(event) || altKey) return
+    const isCommand = ctrlKey !== metaKey
+    if (key === 'Escape' && this.isOver) this.hide()
+    else if (key === 'Tab' && !isCommand) this.onTab(event)
+    else if (key.toLowerCase() === 'z' && isCommand && !shiftKey && !isText(target)) this.undoLast(event)
+  }
+
+  private undoLast(event: KeyboardEvent): void {
+    const undo = this.undos[this.undos.length - 1]
+    // What the page before this one did has its button in the page.
+    const button = this.querySelector<HTMLButtonElement>('form .undo')
+    if (!undo && !button) return
+    event.preventDefault()
+    if (undo) void this.undo(undo)
+    else button?.click()
+  }
+
+  /** The buttons come next after what was just used, wherever on the page that is. */
+  private onTab(event: KeyboardEvent): void {
+    const buttons = Array.from(this.querySelectorAll('button'))
+    const { activeElement } = document
+    if (!event.shiftKey && activeElement === this.origin && buttons[0]) {
+      event.preventDefault()
+      buttons[0].focus()
+    } else if (activeElement === buttons[event.shiftKey ? 0 : buttons.length - 1] && this.origin?.isConnected) {
+      // From there the browser goes on by itself; back is that place itself.
+      ;(this.origin as HTMLElement).focus()
+      if (event.shiftKey) event.preventDefault()
+    }
   }
 }
+
+/** Where Ctrl+Z undoes what was typed. */
+const isText = (target: EventTarget | null): boolean =>
+  (target as Element | null)?.matches?.('textarea, input:not([type="checkbox"]), select') ?? false
 
 declare global {
   interface HTMLElementTagNameMap {
@@ -52,6 +146,6 @@ declare global {
 }
 customElements.define('toast-region', ToastRegion)
 
-/** @param undo takes back what is said; with it the message stays */
-export const toast = (text: string, kind: Kind, undo?: Undo): void =>
-  get<ToastRegion>(document, 'toast-region').show(text, kind, undo)
+/** @param undo undoes what is said; with it, or another button, the message stays until something else is done */
+export const toast = (text: string, kind: Kind, undo?: Undo, action?: Action): void =>
+  get<ToastRegion>(document, 'toast-region').show(text, kind, undo, action)

@@ -17,7 +17,7 @@ const firstWaitMs = 500
 const longestWaitMs = 5_000
 
 /** Not a web server's own answer, or one that says it could not look. A balancer's own 500: its server died half-way. */
-const isAway = ({ status, headers }: Response): boolean =>
+export const isAway = ({ status, headers }: Response): boolean =>
   (status >= 502 && status <= 504) || (status === 500 && !headers.has('x-served-by'))
 
 const isSignedOut = ({ status, redirected, url }: Response): boolean =>
@@ -43,16 +43,12 @@ export async function askOnce(url: string, { withinMs, ...options }: Question): 
 }
 
 /** Repeats a request, always the same bytes, until the site answers. Undefined when it did not within `forMs`. */
-export async function ask(
-  url: string,
-  question: Question & { forMs: number; onWait?: () => void }
-): Promise<Answer | undefined> {
-  const { forMs, onWait, ...once } = question
+export async function ask(url: string, question: Question & { forMs: number }): Promise<Answer | undefined> {
+  const { forMs, ...once } = question
   const until = Date.now() + forMs
   for (let waitMs = firstWaitMs; ; waitMs = Math.min(waitMs * 2, longestWaitMs)) {
     const answer = await askOnce(url, once)
     if (answer || Date.now() + waitMs > until) return answer
-    onWait?.()
     await sleep(waitMs * (0.75 + Math.random() / 2))
   }
 }

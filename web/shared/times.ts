@@ -6,3 +6,10 @@ for (const time of document.querySelectorAll<HTMLTimeElement>('time[data-look]')
   const look = timeLooks[time.dataset.look as TimeLook]
   time.textContent = new Intl.DateTimeFormat(languageOfPage(), look).format(new Date(time.dateTime))
 }
+
+// Lines of a history stand under their day, said once: where it changes is the reader's, too.
+let former: string | null = null
+for (const day of document.querySelectorAll<HTMLElement>('.changes .day')) {
+  day.hidden = day.textContent === former
+  former = day.textContent
+}

@@ -1,8 +1,8 @@
 # HAProxy and Keepalived on one host, as in the report. The build context is lab/images.
 FROM debian:trixie-slim
 RUN apt-get update \
- && apt-get install -y --no-install-recommends haproxy keepalived iproute2 procps \
+ && apt-get install -y --no-install-recommends haproxy keepalived openssl iproute2 procps \
  && rm -rf /var/lib/apt/lists/*
-COPY common/render common/drop-connections balancer/haproxy-admin /usr/local/bin/
+COPY common/render common/drop-connections balancer/haproxy-admin balancer/make-certificate /usr/local/bin/
 COPY balancer/entrypoint.sh /usr/local/bin/entrypoint
 ENTRYPOINT ["entrypoint"]

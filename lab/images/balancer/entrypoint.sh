@@ -10,6 +10,9 @@ set -eu
 etc=/etc/lab
 
 render "$etc/haproxy/$HAPROXY_CONFIG" >/etc/haproxy/haproxy.cfg
+if grep -q 'ssl crt' /etc/haproxy/haproxy.cfg; then
+  make-certificate /var/lib/lab /etc/haproxy/lab.pem DNS:localhost IP:127.0.0.1 "IP:$VIRTUAL_IP" "IP:$OWN_IP" "IP:$LAB_ADDRESS"
+fi
 haproxy -c -q -f /etc/haproxy/haproxy.cfg
 mkdir -p /run/haproxy
 service haproxy start

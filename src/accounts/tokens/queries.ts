@@ -2,7 +2,7 @@ import { and, asc, desc, eq, gt, isNull, lt, or } from 'drizzle-orm'
 import type { Db } from '../../store/db.ts'
 import { accounts, tokens } from '../../store/tables.ts'
 
-export type TokenRow = typeof tokens.$inferSelect
+type TokenRow = typeof tokens.$inferSelect
 
 const shown = {
   id: tokens.id,
@@ -18,8 +18,6 @@ const shown = {
 export type Token = Pick<TokenRow, keyof typeof shown>
 
 export type UsedToken = Omit<Token, 'name' | 'createdAt'> & { accountName: string; email: string }
-
-export type TokenStore = typeof tokenStore
 
 const isOne = (accountId: number, id: string) =>
   and(eq(tokens.id, id), eq(tokens.accountId, accountId), isNull(tokens.revokedAt))

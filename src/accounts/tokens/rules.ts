@@ -1,9 +1,10 @@
+import { randomInt } from 'node:crypto'
+import { crc32 } from 'node:zlib'
 import { digest, newKey } from '../../keys.ts'
 import type { Store } from '../../open-store.ts'
 import type { DbSession } from '../../store/db-session.ts'
 import type { UsedToken } from './queries.ts'
 import type { TokenScope } from './schema.ts'
-import { isWholeToken, newToken } from './token-text.ts'
 
 export type { Token } from './queries.ts'
 
@@ -18,7 +19,7 @@ const NEVER = Number.MAX_SAFE_INTEGER
 /** So long the form that made a token may come again, through a balancer whose server died, and show it. */
 const SHOWN_AGAIN_MS = 10 * 60_000
 
-export interface NewToken {
+interface NewToken {
   name: string
   scope: TokenScope
   /** 0: it does not end by itself. */
@@ -33,9 +34,7 @@ export interface Caller {
 }
 
 /** Why a token does not count. `mistyped`: no token was ever like that. */
-export type Uncounted =
-  | { why: 'mistyped' | 'unknown' }
-  | { why: 'expired' | 'revoked'; accountId: number; tokenId: string }
+type Uncounted = { why: 'mistyped' | 'unknown' } | { why: 'expired' | 'revoked'; accountId: number; tokenId: string }
 
 export type Tokens = ReturnType<typeof tokenRules>
 
@@ -115,4 +114,31 @@ export function tokenRules({ tokens, beginJob }: Store, warn: (error: unknown) =
       )
     }
   }
+}
+
+const PREFIX = 'carrinho_'
+const ALPHABET = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz'
+/** 190 bits. */
+const SECRET_LENGTH = 32
+const CHECKSUM_LENGTH = 6
+
+/** A new token: a prefix by which people and scanners know it, the secret, and a checksum by which a mistyped one is known. */
+export function newToken(): string {
+  const secret = Array.from({ length: SECRET_LENGTH }, () => ALPHABET[randomInt(ALPHABET.length)]).join('')
+  return PREFIX + secret + checksum(secret)
+}
+
+/** Whether it can be a token at all: what was mistyped or cut off cannot. */
+export function isWholeToken(text: string): boolean {
+  if (!/^carrinho_[\dA-Za-z]{38}$/.test(text)) return false
+  const secret = text.slice(PREFIX.length, -CHECKSUM_LENGTH)
+  return text.endsWith(checksum(secret))
+}
+
+function checksum(text: string): string {
+  let digits = ''
+  for (let rest = crc32(text); digits.length < CHECKSUM_LENGTH; rest = Math.floor(rest / ALPHABET.length)) {
+    digits = ALPHABET[rest % ALPHABET.length] + digits
+  }
+  return digits
 }

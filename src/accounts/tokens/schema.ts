@@ -1,4 +1,4 @@
-import Type, { type Static } from 'typebox'
+import Type from 'typebox'
 import { type Field, fail } from '../../field-error.ts'
 import { formOf, line, ownText, ownWhole, secret } from '../../fields.ts'
 
@@ -10,7 +10,7 @@ export const TERMS = [30, 90, 365, 0] as const
 export const MAX_DAYS = 3650
 
 const tokenSchema = Type.Object({
-  name: line({ label: 'label.tokenName' }),
+  name: line({ label: 'label.name' }),
   scope: ownText({ label: 'label.tokenScope' }),
   days: ownWhole({ label: 'label.tokenDays' }),
   current: secret({ field: 'password', label: 'label.confirmPassword' })
@@ -35,7 +35,5 @@ export const tokenForm = formOf(tokenSchema, {
   hidden: ['operation'],
   own: { scope: raw => (isScope(raw) ? { value: raw } : fail('field.invalid')), days: checkDays }
 })
-export type TokenInput = Omit<Static<typeof tokenSchema>, 'current'>
-
 /** The buttons that revoke. */
 export const revokeForm = formOf(Type.Object({}), { hidden: ['id'] })

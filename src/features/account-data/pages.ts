@@ -5,13 +5,12 @@ import type { AccountData } from '../../accounts/data-copy.ts'
 import { confirmationForm } from '../../accounts/schema.ts'
 import { fieldsOf } from '../../http/forms.ts'
 import { forgetAccount, visitorOf } from '../../http/known-browser.ts'
-import { languageOf, translateFor } from '../../http/language.ts'
 import { clearWhatScriptsKept } from '../../http/log-out.ts'
 import { getAccount } from '../../http/members.ts'
+import { refusePassword } from '../../http/refused-attempts.ts'
 import { nothingWrong, respond, type Wrong } from '../../http/respond.ts'
 import { logSecurity } from '../../http/security-log.ts'
 import { signOut } from '../../http/session.ts'
-import { formatDuration } from '../../i18n/index.ts'
 
 const LEAVE = '/conta/apagar'
 
@@ -23,6 +22,7 @@ export function accountDataPages(
   const show = async (request: FastifyRequest, reply: FastifyReply, wrong: Wrong) =>
     reply.page('leave', {
       fields: confirmationForm.fields,
+      lacksPassword: !(await accounts.hasPassword(request.db, getAccount(request).id)),
       itemCount: await data.countItems(request.db, getAccount(request).id),
       ...wrong
     })
@@ -44,27 +44,12 @@ export function accountDataPages(
   app.get(LEAVE, (request, reply) => respond(request, reply, { page: () => show(request, reply, nothingWrong) }))
 
   app.post(LEAVE, { config: { form: confirmationForm, page: LEAVE } }, async (request, reply) => {
-    const refused = (status: number) => ({
-      status,
-      error: 'account',
-      page: (wrong: Wrong) => show(request, reply, wrong)
-    })
+    const form = { error: 'account', page: (wrong: Wrong) => show(request, reply, wrong) }
     const checked = confirmationForm.check(fieldsOf(request))
-    if (!checked.ok) return respond(request, reply, { ...refused(400), errors: checked.errors })
+    if (!checked.ok) return respond(request, reply, { ...form, status: 400, errors: checked.errors })
     const { id } = getAccount(request)
     const result = await accounts.close(request.db, id, checked.value.current, visitorOf(request))
-    if (result === 'wrong') {
-      logSecurity(request, 'password.wrong')
-      return respond(request, reply, { ...refused(400), errors: { password: { key: 'field.passwordWrong' } } })
-    }
-    if (result !== 'closed') {
-      logSecurity(request, 'password.throttled', result)
-      const { waitSeconds } = result
-      const message = translateFor(request)('login.throttled', {
-        wait: formatDuration(languageOf(request), waitSeconds)
-      })
-      return respond(request, reply, { ...refused(429), retryAfterSeconds: waitSeconds, message })
-    }
+    if (result !== 'closed') return refusePassword(request, reply, result, form)
     logSecurity(request, 'account.deleted', { account: id })
     await signOut(request, reply)
     forgetAccount(request, reply, id)

@@ -3,8 +3,9 @@ import type { accountData as pt } from './texts.pt.ts'
 
 export const accountData: Texts<typeof pt> = {
   'data.title': 'My data',
+  'data.what': 'Download a copy, delete the account',
   'data.text':
-    'The copy has all that is known of you here: the account, the lists, what changed on them and the sessions. Your password is not in it.',
+    'The copy has all that is known about you here: the account, the lists, their history and the sessions. Your password is not in it.',
   'data.copy': 'Download a copy (JSON)',
   'data.pictures': 'Download the pictures (ZIP)',
   'data.leave': 'Delete the account',
@@ -14,9 +15,9 @@ export const accountData: Texts<typeof pt> = {
     other:
       'The account {email} is deleted: the lists with {count} items, their history and the sessions on all devices.'
   },
-  'leave.forever': 'This cannot be undone, not even by whoever runs this server.',
+  'leave.forever': 'This cannot be undone, not even by whoever runs this site.',
   'leave.copy': 'Before that, you can download a copy of it all (JSON)',
-  'leave.submit': 'Delete the account for ever',
+  'leave.submit': 'Delete account permanently',
   'leave.stay': 'Keep the account',
-  'flash.accountDeleted': 'The account is deleted, and all that it had.'
+  'flash.accountDeleted': 'The account was deleted, with all that it had.'
 }

@@ -3,8 +3,9 @@ import type { accountData as pt } from './texts.pt.ts'
 
 export const accountData: Texts<typeof pt> = {
   'data.title': 'Mis datos',
+  'data.what': 'Descargar una copia, borrar la cuenta',
   'data.text':
-    'La copia tiene todo lo que aquí se sabe de usted: la cuenta, las listas, lo que cambió en ellas y las sesiones. No lleva la contraseña.',
+    'La copia tiene todo lo que aquí se sabe de ti: la cuenta, las listas, su historial y las sesiones. No lleva la contraseña.',
   'data.copy': 'Descargar una copia (JSON)',
   'data.pictures': 'Descargar las fotos (ZIP)',
   'data.leave': 'Borrar la cuenta',
@@ -14,9 +15,9 @@ export const accountData: Texts<typeof pt> = {
     other:
       'Se borra la cuenta {email}: las listas con {count} artículos, su historial y las sesiones en todos los dispositivos.'
   },
-  'leave.forever': 'No se puede deshacer, y quien gestiona este servidor tampoco lo consigue.',
-  'leave.copy': 'Antes puede descargar una copia de todo (JSON)',
+  'leave.forever': 'Ni siquiera quien gestiona este sitio puede deshacerlo.',
+  'leave.copy': 'Antes puedes descargar una copia de todo (JSON)',
   'leave.submit': 'Borrar la cuenta para siempre',
-  'leave.stay': 'Quedarse con la cuenta',
+  'leave.stay': 'Conservar la cuenta',
   'flash.accountDeleted': 'La cuenta se ha borrado, con todo lo que tenía.'
 }

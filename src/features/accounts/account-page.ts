@@ -1,5 +1,6 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
-import type { Accounts, Throttled } from '../../accounts/accounts.ts'
+import type { Accounts } from '../../accounts/accounts.ts'
+import type { EmailDoubt } from '../../accounts/email-doubt.ts'
 import {
   checkIdentityChange,
   checkPasswordChange,
@@ -7,42 +8,46 @@ import {
   identityForm,
   passwordForm
 } from '../../accounts/schema.ts'
+import type { Tokens } from '../../accounts/tokens/rules.ts'
 import { type RawForm, typed } from '../../fields.ts'
 import { fieldsOf } from '../../http/forms.ts'
 import { rememberBrowser, visitorOf } from '../../http/known-browser.ts'
-import { languageOf, translateFor } from '../../http/language.ts'
 import { getAccount } from '../../http/members.ts'
+import { askToWait, refusePassword } from '../../http/refused-attempts.ts'
 import { nothingWrong, respond, type Wrong } from '../../http/respond.ts'
 import { logSecurity } from '../../http/security-log.ts'
 import { sessionHere, signIn } from '../../http/session.ts'
-import { formatDuration } from '../../i18n/index.ts'
 import type { Store } from '../../open-store.ts'
+import { answered, askAbout, questionOf } from './email-question.ts'
 
 const ACCOUNT = '/conta'
+/** Names in the address the form whose section is open. */
+const OPEN = 'abrir'
 
-/** The page's forms. */
+/** The page's forms, each in a section that is closed until somebody wants it, or the form was refused. */
 type FormName = 'identity' | 'password' | 'ending'
 
 interface Parts {
   store: Store
   accounts: Accounts
-  /** What views/tokens-section.njk shows of the programs that act for who asks. */
-  tokenSection: (request: FastifyRequest) => Promise<object>
+  tokens: Pick<Tokens, 'list'>
   hasPictures: boolean
+  hasMail: boolean
 }
 
-export function accountPage(app: FastifyInstance, { store, accounts, tokenSection, hasPictures }: Parts): void {
+export function accountPage(app: FastifyInstance, { store, accounts, tokens, hasPictures, hasMail }: Parts): void {
   const show = async (
     request: FastifyRequest,
     reply: FastifyReply,
     wrong: Partial<Record<FormName, Wrong>> = {},
-    raw: RawForm = {}
+    raw: RawForm = {},
+    question: EmailDoubt | null = null
   ) => {
-    const { name, email } = getAccount(request)
+    const { id, name, email } = getAccount(request)
     const shown = { name, email, was_name: name, was_email: email }
     const kept = Object.fromEntries(Object.keys(shown).map(field => [field, typed(raw, field)]))
     const here = sessionHere(request)
-    const rows = await store.sessions.list(request.db, getAccount(request).id, Date.now())
+    const rows = await store.sessions.list(request.db, id, Date.now())
     const sessions = rows.map(row => ({
       current: row.idHash === here,
       device: describeDevice(row.userAgent),
@@ -55,67 +60,56 @@ export function accountPage(app: FastifyInstance, { store, accounts, tokenSectio
       identity: {
         fields: identityForm.fields,
         form: wrong.identity ? kept : shown,
-        ...(wrong.identity ?? nothingWrong)
+        ...(wrong.identity ?? nothingWrong),
+        question
       },
       password: { fields: passwordForm.fields, ...(wrong.password ?? nothingWrong) },
       ending: { fields: confirmationForm.fields, ...(wrong.ending ?? nothingWrong) },
-      tokens: await tokenSection(request),
+      opened: Object.keys(wrong)[0] ?? typed(request.query as RawForm, OPEN),
+      tokenCount: (await tokens.list(request.db, id)).length,
+      lacksPassword: !(await accounts.hasPassword(request.db, id)),
+      isJoined: await accounts.isJoinedToOpenId(request.db, id),
       sessions,
       hasPictures,
+      hasMail,
       hasOthers: sessions.some(session => !session.current)
     })
   }
 
-  const refused = (request: FastifyRequest, reply: FastifyReply, form: FormName, status = 400) => ({
-    status,
+  const formFor = (request: FastifyRequest, reply: FastifyReply, name: FormName) => ({
     error: 'account',
-    page: (wrong: Wrong) => show(request, reply, { [form]: wrong }, fieldsOf(request))
+    page: (wrong: Wrong) => show(request, reply, { [name]: wrong }, fieldsOf(request))
   })
-
-  /** The current password was wrong, or there were too many that were: said in the form that asked for it. */
-  const refuse = (request: FastifyRequest, reply: FastifyReply, form: FormName, result: 'wrong' | Throttled) => {
-    if (result === 'wrong') {
-      logSecurity(request, 'password.wrong')
-      const errors = { password: { key: 'field.passwordWrong' } } as const
-      return respond(request, reply, { ...refused(request, reply, form), errors })
-    }
-    logSecurity(request, 'password.throttled', result)
-    return askToWait(request, reply, form, result, 'login.throttled')
-  }
-
-  const askToWait = (
-    request: FastifyRequest,
-    reply: FastifyReply,
-    form: FormName,
-    { waitSeconds }: Throttled,
-    said: 'login.throttled' | 'account.identity.throttled'
-  ) => {
-    const message = translateFor(request)(said, { wait: formatDuration(languageOf(request), waitSeconds) })
-    return respond(request, reply, { ...refused(request, reply, form, 429), retryAfterSeconds: waitSeconds, message })
-  }
 
   app.get('/conta', (request, reply) => respond(request, reply, { page: () => show(request, reply) }))
   // Where browsers and password managers lead whose password is weak or known: https://w3c.github.io/webappsec-change-password-url/
-  app.get('/.well-known/change-password', (_request, reply) => reply.redirect(`${ACCOUNT}#password-title`, 302))
+  app.get('/.well-known/change-password', (_request, reply) =>
+    reply.redirect(`${ACCOUNT}?${OPEN}=password#password`, 302)
+  )
 
   app.post('/conta/identidade', { config: { form: identityForm, page: ACCOUNT } }, async (request, reply) => {
     const account = getAccount(request)
-    const checked = checkIdentityChange(fieldsOf(request), account)
-    if (!checked.ok) {
-      return respond(request, reply, { ...refused(request, reply, 'identity'), errors: checked.errors })
-    }
+    const fields = answered(fieldsOf(request))
+    const form = formFor(request, reply, 'identity')
+    const checked = checkIdentityChange(fields, account)
+    if (!checked.ok) return respond(request, reply, { ...form, status: 400, errors: checked.errors })
     const { current, change } = checked.value
+    const question = change.email === undefined ? undefined : questionOf(fields, change.email)
+    if (question) {
+      const page = (wrong: Wrong) => show(request, reply, { identity: wrong }, fields, question)
+      return respond(request, reply, { ...form, status: 400, errors: askAbout(question), page })
+    }
     const result = await accounts.changeIdentity(request.db, account.id, current, change, visitorOf(request))
     if (result === 'taken') {
       logSecurity(request, 'email.taken')
       const errors = { email: { key: 'field.emailTakenByOther' } } as const
-      return respond(request, reply, { ...refused(request, reply, 'identity'), errors })
+      return respond(request, reply, { ...form, status: 400, errors })
     }
     if (typeof result === 'object' && 'tooManyEmails' in result) {
       logSecurity(request, 'email.throttled', result.tooManyEmails)
-      return askToWait(request, reply, 'identity', result.tooManyEmails, 'account.identity.throttled')
+      return askToWait(request, reply, result.tooManyEmails, 'account.identity.throttled', form)
     }
-    if (result === 'wrong' || 'waitSeconds' in result) return refuse(request, reply, 'identity', result)
+    if (result === 'wrong' || 'waitSeconds' in result) return refusePassword(request, reply, result, form)
     if (change.name !== undefined) logSecurity(request, 'name.changed')
     if (result.moved) logSecurity(request, 'email.changed')
     return respond(request, reply, { goTo: ACCOUNT, flash: { kind: 'success', key: 'flash.identityChanged' } })
@@ -123,13 +117,12 @@ export function accountPage(app: FastifyInstance, { store, accounts, tokenSectio
 
   app.post('/conta/password', { config: { form: passwordForm, page: ACCOUNT } }, async (request, reply) => {
     const account = getAccount(request)
+    const form = formFor(request, reply, 'password')
     const checked = checkPasswordChange(fieldsOf(request), account)
-    if (!checked.ok) {
-      return respond(request, reply, { ...refused(request, reply, 'password'), errors: checked.errors })
-    }
+    if (!checked.ok) return respond(request, reply, { ...form, status: 400, errors: checked.errors })
     const here = sessionHere(request)
-    const result = await accounts.changePassword(request.db, account.id, checked.value, here)
-    if (result === 'wrong' || 'waitSeconds' in result) return refuse(request, reply, 'password', result)
+    const result = await accounts.changePassword(request.db, account.id, checked.value, here, visitorOf(request))
+    if (result === 'wrong' || 'waitSeconds' in result) return refusePassword(request, reply, result, form)
     // Whoever copied the old cookie has nothing.
     await signIn(request, account)
     rememberBrowser(request, reply, { account, mark: result.mark })
@@ -138,14 +131,13 @@ export function accountPage(app: FastifyInstance, { store, accounts, tokenSectio
   })
 
   app.post('/conta/sessoes', { config: { form: confirmationForm, page: ACCOUNT } }, async (request, reply) => {
+    const form = formFor(request, reply, 'ending')
     const checked = confirmationForm.check(fieldsOf(request))
-    if (!checked.ok) {
-      return respond(request, reply, { ...refused(request, reply, 'ending'), errors: checked.errors })
-    }
+    if (!checked.ok) return respond(request, reply, { ...form, status: 400, errors: checked.errors })
     const here = sessionHere(request)
     const { id } = getAccount(request)
     const result = await accounts.endOtherSessions(request.db, id, checked.value.current, here)
-    if (result === 'wrong' || 'waitSeconds' in result) return refuse(request, reply, 'ending', result)
+    if (result === 'wrong' || 'waitSeconds' in result) return refusePassword(request, reply, result, form)
     logSecurity(request, 'sessions.ended', { ended: result.ended })
     return respond(request, reply, {
       goTo: ACCOUNT,

@@ -3,16 +3,15 @@ import type { Accounts } from '../../accounts/accounts.ts'
 import { loginForm } from '../../accounts/schema.ts'
 import type { Config } from '../../config/config.ts'
 import { type RawForm, typed } from '../../fields.ts'
-import { setFlash } from '../../http/flash.ts'
 import { fieldsOf } from '../../http/forms.ts'
 import { rememberBrowser, visitorOf } from '../../http/known-browser.ts'
-import { languageOf, translateFor } from '../../http/language.ts'
-import { afterLogin } from '../../http/last-list.ts'
+import { translateFor } from '../../http/language.ts'
+import { afterLogin } from '../../http/list-door.ts'
 import { safeNext } from '../../http/members.ts'
-import { nothingWrong, respond, type Wrong } from '../../http/respond.ts'
+import { askToWait } from '../../http/refused-attempts.ts'
+import { nothingWrong, respond, setFlash, type Wrong } from '../../http/respond.ts'
 import { logSecurity } from '../../http/security-log.ts'
 import { signIn } from '../../http/session.ts'
-import { formatDuration } from '../../i18n/index.ts'
 
 type KeptKey = 'login.kept' | 'login.notKept' | 'login.keptBoxes' | 'login.tooManyBoxes'
 
@@ -39,6 +38,7 @@ export function loginPage(app: FastifyInstance, { config, accounts }: { config: 
       fields: loginForm.fields,
       form: { email: typed(raw, 'email'), next: safeNext(raw.next) },
       ...wrong,
+      hasMail: config.mail !== undefined,
       signupOpen: config.signup === 'open'
     })
 
@@ -57,21 +57,19 @@ export function loginPage(app: FastifyInstance, { config, accounts }: { config: 
 
   app.post('/login', { config: { form: loginForm } }, async (request, reply) => {
     const fields = fieldsOf(request)
-    const refused = (status: number) => ({ status, error: 'login', page: (wrong: Wrong) => show(reply, fields, wrong) })
+    const form = { error: 'login', page: (wrong: Wrong) => show(reply, fields, wrong) }
     const checked = loginForm.check(fields)
-    if (!checked.ok) return respond(request, reply, { ...refused(400), errors: checked.errors })
+    if (!checked.ok) return respond(request, reply, { ...form, status: 400, errors: checked.errors })
 
-    const t = translateFor(request)
     const result = await accounts.logIn(request.db, checked.value, visitorOf(request))
     if ('waitSeconds' in result) {
       const { waitSeconds, accountId = null } = result
       logSecurity(request, 'login.throttled', { account: accountId, waitSeconds })
-      const message = t('login.throttled', { wait: formatDuration(languageOf(request), waitSeconds) })
-      return respond(request, reply, { ...refused(429), retryAfterSeconds: waitSeconds, message })
+      return askToWait(request, reply, result, 'login.throttled', form)
     }
     if ('failed' in result) {
       logSecurity(request, 'login.failed', { account: result.accountId ?? null })
-      return respond(request, reply, { ...refused(401), message: t('login.failed') })
+      return respond(request, reply, { ...form, status: 401, message: translateFor(request)('login.failed') })
     }
     await signIn(request, result.account)
     rememberBrowser(request, reply, result)

@@ -1,26 +1,39 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { Accounts } from '../../accounts/accounts.ts'
+import type { EmailDoubt } from '../../accounts/email-doubt.ts'
 import { signupForm } from '../../accounts/schema.ts'
 import type { Config } from '../../config/config.ts'
 import type { RawForm } from '../../fields.ts'
 import { fieldsOf } from '../../http/forms.ts'
 import { rememberBrowser, visitorOf } from '../../http/known-browser.ts'
-import { languageOf, translateFor } from '../../http/language.ts'
+import { translateFor } from '../../http/language.ts'
 import { safeNext } from '../../http/members.ts'
+import { askToWait } from '../../http/refused-attempts.ts'
 import { nothingWrong, respond, type Wrong } from '../../http/respond.ts'
 import { logSecurity } from '../../http/security-log.ts'
 import { signIn } from '../../http/session.ts'
-import { formatDuration } from '../../i18n/index.ts'
+import { signupDoor } from '../../http/signup-door.ts'
+import type { Sharing } from '../../lists/sharing.ts'
+import { answered, askAbout, questionOf } from './email-question.ts'
 
-export function signupPage(app: FastifyInstance, { config, accounts }: { config: Config; accounts: Accounts }): void {
-  const isOpen = config.signup === 'open'
+export function signupPage(
+  app: FastifyInstance,
+  { config, accounts, sharing }: { config: Config; accounts: Accounts; sharing: Sharing }
+): void {
+  const mayJoin = signupDoor(config, sharing)
 
-  const show = (reply: FastifyReply, raw: RawForm, wrong: Wrong) =>
+  const show = (
+    reply: FastifyReply,
+    raw: RawForm,
+    wrong: Wrong,
+    { question = null, signupOpen = true }: { question?: EmailDoubt | null; signupOpen?: boolean } = {}
+  ) =>
     reply.page('signup', {
       fields: signupForm.fields,
       form: { ...signupForm.typed(raw), next: safeNext(raw.next) },
       ...wrong,
-      signupOpen: isOpen
+      question,
+      signupOpen
     })
 
   const closed = (request: FastifyRequest, reply: FastifyReply, raw: RawForm) =>
@@ -28,41 +41,39 @@ export function signupPage(app: FastifyInstance, { config, accounts }: { config:
       status: 403,
       error: 'signup',
       message: translateFor(request)('signup.closed'),
-      page: wrong => show(reply, raw, wrong)
+      page: wrong => show(reply, raw, wrong, { signupOpen: false })
     })
 
   app.get<{ Querystring: RawForm }>('/signup', async (request, reply) => {
     const next = safeNext(request.query.next)
     if (request.account) return reply.redirect(next, 302)
-    if (!isOpen) return closed(request, reply, { next })
+    if (!(await mayJoin(request, next))) return closed(request, reply, { next })
     return respond(request, reply, { page: () => show(reply, { next }, nothingWrong) })
   })
 
   app.post('/signup', { config: { form: signupForm } }, async (request, reply) => {
-    const fields = fieldsOf(request)
-    if (!isOpen) {
+    const fields = answered(fieldsOf(request))
+    if (!(await mayJoin(request, fields.next))) {
       logSecurity(request, 'signup.closed')
       return closed(request, reply, fields)
     }
-    const refused = (status: number) => ({
-      status,
+    const form = (question?: EmailDoubt) => ({
       error: 'signup',
-      page: (wrong: Wrong) => show(reply, fields, wrong)
+      page: (wrong: Wrong) => show(reply, fields, wrong, { question })
     })
     const checked = signupForm.check(fields)
-    if (!checked.ok) return respond(request, reply, { ...refused(400), errors: checked.errors })
+    if (!checked.ok) return respond(request, reply, { ...form(), status: 400, errors: checked.errors })
+    const question = questionOf(fields, checked.value.email)
+    if (question) return respond(request, reply, { ...form(question), status: 400, errors: askAbout(question) })
 
     const result = await accounts.signUp(request.db, checked.value, visitorOf(request))
     if (result === 'taken') {
       logSecurity(request, 'signup.taken')
-      return respond(request, reply, { ...refused(400), errors: { email: { key: 'field.emailTaken' } } })
+      return respond(request, reply, { ...form(), status: 400, errors: { email: { key: 'field.emailTaken' } } })
     }
     if ('waitSeconds' in result) {
-      const { waitSeconds } = result
-      logSecurity(request, 'signup.throttled', { waitSeconds })
-      const wait = formatDuration(languageOf(request), waitSeconds)
-      const message = translateFor(request)('signup.throttled', { wait })
-      return respond(request, reply, { ...refused(429), retryAfterSeconds: waitSeconds, message })
+      logSecurity(request, 'signup.throttled', result)
+      return askToWait(request, reply, result, 'signup.throttled', form())
     }
     const { account } = result
     await signIn(request, account)

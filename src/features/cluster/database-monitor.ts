@@ -1,6 +1,7 @@
 import type { Lifecycle } from '../../lifecycle.ts'
 import type { Store } from '../../open-store.ts'
 import { failureName, rootError } from '../../store/failures.ts'
+import { NoConnection } from '../../store/pool/errors.ts'
 import type { Peers } from './peers.ts'
 
 const EVERY_MS = 1000
@@ -47,7 +48,7 @@ export function startDatabaseMonitor(
   let timer: NodeJS.Timeout | undefined
   let reachable: boolean | undefined
   let problem: string | undefined
-  /** Failures of this outage that are in the log. */
+  /** Kinds of failures of this outage that are in the log. */
   const reported = new Set<string>()
   let waitMs = FIRST_EVERY_MS
   let isAsking = false
@@ -76,11 +77,12 @@ export function startDatabaseMonitor(
       const failure = failureName(root)
       lifecycle.databaseFailed(failure)
       if (reachable !== false) reported.clear()
-      // The first may be a wait that says nothing of its cause.
-      if (!reported.has(failure)) {
+      // The first may be a wait that says nothing of its cause, which is told once a connection was refused.
+      const kind = root instanceof NoConnection ? `${failure} ${root.reason}` : failure
+      if (!reported.has(kind)) {
         onChange({ reachable: false, failure, reason: root instanceof Error ? root.message : String(root) })
       }
-      reported.add(failure)
+      reported.add(kind)
       reachable = false
     }
     isAsking = false

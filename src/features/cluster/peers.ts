@@ -39,7 +39,7 @@ export function startPeers(store: Store, lifecycle: Lifecycle, report: (error: u
     const failed = await db
       .repeatable(async () => {
         try {
-          await store.servers.beat(db, row)
+          await store.servers.heartbeat(db, row)
         } catch (error) {
           if (!db.isDuplicate(error)) throw error
         }

@@ -10,7 +10,7 @@ export type ServerStore = typeof serverStore
 /** `servers`: who serves on this database. */
 export const serverStore = {
   /** Keeps a server's row fresh. @throws an error with verdict `duplicate` when another try of the same made it */
-  async beat(db: Db, row: ServerRow): Promise<void> {
+  async heartbeat(db: Db, row: ServerRow): Promise<void> {
     const { id, address, seenAt } = row
     const { affectedRows } = await db.update(servers).set({ address, seenAt }).where(eq(servers.id, id))
     if (affectedRows === 0) await db.insert(servers).values(row)

@@ -19,7 +19,6 @@ export const cluster: Texts<typeof pt> = {
   'cluster.text': 'Who answers, by which way, and whether anything is lost. Switch a machine off and watch.',
   'cluster.noScript':
     'Without scripts this page shows who answered this request. The strip, the gaps in milliseconds, the way through the balancer and the ledger need scripts.',
-  'cluster.again': 'Ask again',
   'cluster.restart': 'Start over',
   'cluster.strip.title': 'The answers',
   'cluster.strip.help': 'One mark per answer, four a second: the web server above, the database node below.',
@@ -33,15 +32,14 @@ export const cluster: Texts<typeof pt> = {
   'cluster.events.title': 'Faults and changes',
   'cluster.events.none': 'None yet.',
   'cluster.shares.title': 'Who answered how much',
-  'cluster.shares.name': 'Server',
   'cluster.shares.answers': 'Answers',
   'cluster.shares.share': 'Share',
   'cluster.session.title': 'The session',
   'cluster.session.since': 'Since',
-  'cluster.session.logins': 'Logins repeated',
+  'cluster.session.logins': 'Sign-ins repeated',
   'cluster.ledger.title': 'The ledger: was anything lost?',
   'cluster.ledger.text':
-    'It adds and removes items on a list of its own, through the usual forms. What was acknowledged is noted here and compared with the list.',
+    'It adds and deletes items on a list of its own, through the usual forms. What was acknowledged is noted here and compared with the list.',
   'cluster.ledger.check': 'Compare now',
   'cluster.ledger.clean': 'Clean up',
   'cluster.ledger.acknowledged': 'acknowledged',
@@ -51,7 +49,7 @@ export const cluster: Texts<typeof pt> = {
   'cluster.ledger.back': 'came back',
   'cluster.ledger.doubt': 'in doubt',
   'cluster.ledger.closed':
-    'The ledger needs a list of its own, and this server makes no accounts (SIGNUP=closed). The rest of the page works.',
+    'The ledger needs a list of its own, and on this server no accounts can be created (SIGNUP=closed). The rest of the page works.',
   'cluster.ledger.ownList':
     'You are signed in, and the ledger does not write on your list: it needs one of its own. Sign out and start again.',
   'cluster.js.answering': 'Answering',
@@ -71,7 +69,6 @@ export const cluster: Texts<typeof pt> = {
   'cluster.js.noAnswer': 'no answer',
   'cluster.js.heldBy': 'held by {name}',
   'cluster.js.direct': 'Direct: no balancer named itself.',
-  'cluster.js.noNode': 'no answer',
   'cluster.js.slow': 'All writes wait for a slow database node: {names}',
   'cluster.js.session': 'Made on {madeOn}, now served by {server}.',
   'cluster.js.noSession': 'Nobody is signed in on this browser.',
@@ -83,11 +80,11 @@ export const cluster: Texts<typeof pt> = {
   'cluster.js.nothing': 'Nothing to compare yet',
   'cluster.js.unread': 'The list did not answer: it is compared as soon as it does',
   'cluster.js.checkedAt': 'Compared at {time}.',
-  'cluster.js.totals': 'In all: {added} added, {removed} removed.',
+  'cluster.js.totals': 'In all: {added} added, {removed} deleted.',
   'cluster.js.stale': 'Stale reads: {count}.',
   'cluster.js.lost': 'Lost: {items}',
   'cluster.js.twice': 'Twice: {items}',
-  'cluster.js.cameBack': 'Removed or never acknowledged, yet there: {items}',
+  'cluster.js.cameBack': 'Deleted or never acknowledged, yet there: {items}',
   'cluster.js.starting': 'Getting a list of its own…',
   'cluster.js.writing': 'Writing.',
   'cluster.js.retrying': 'No answer to “{item}”: it is sent again under the same key.',
@@ -98,6 +95,5 @@ export const cluster: Texts<typeof pt> = {
   'cluster.js.refused': 'The server refused: {message}',
   'cluster.js.signedOut': 'The session ended. Start again to sign in anew.',
   'cluster.js.demonstration': 'Demonstration',
-  'cluster.js.shop': 'Demonstration',
   'cluster.js.item': 'Sample'
 }

@@ -3,7 +3,7 @@ import type { cluster as pt } from './texts.pt.ts'
 
 export const cluster: Texts<typeof pt> = {
   'server.title': 'Este servidor',
-  'server.text': 'Cualquier servidor puede responder a cualquier petición. Este ha respondido a la suya.',
+  'server.text': 'Cualquier servidor puede responder a cualquier petición. Este ha respondido a la tuya.',
   'server.name': 'Servidor',
   'server.address': 'Dirección',
   'server.date': 'Fecha',
@@ -16,10 +16,9 @@ export const cluster: Texts<typeof pt> = {
   'server.unknown': 'sin respuesta por ahora',
   'server.again': 'Preguntar otra vez',
   'cluster.title': 'El clúster en directo',
-  'cluster.text': 'Quién responde, por dónde pasa la respuesta y si algo se pierde. Apague una máquina y mire.',
+  'cluster.text': 'Quién responde, por dónde pasa la respuesta y si algo se pierde. Apaga una máquina y mira.',
   'cluster.noScript':
     'Sin scripts esta página muestra quién respondió a esta petición. La cinta, los cortes en milisegundos, el camino por el balanceador y el registro necesitan scripts.',
-  'cluster.again': 'Preguntar otra vez',
   'cluster.restart': 'Empezar de nuevo',
   'cluster.strip.title': 'Las respuestas',
   'cluster.strip.help':
@@ -33,7 +32,6 @@ export const cluster: Texts<typeof pt> = {
   'cluster.events.title': 'Fallos y cambios',
   'cluster.events.none': 'Todavía ninguno.',
   'cluster.shares.title': 'Quién respondió cuánto',
-  'cluster.shares.name': 'Servidor',
   'cluster.shares.answers': 'Respuestas',
   'cluster.shares.share': 'Parte',
   'cluster.session.title': 'La sesión',
@@ -53,7 +51,7 @@ export const cluster: Texts<typeof pt> = {
   'cluster.ledger.closed':
     'El registro necesita una lista propia, y en este servidor no se crean cuentas (SIGNUP=closed). El resto de la página funciona.',
   'cluster.ledger.ownList':
-    'Está en su cuenta, y el registro no escribe en su lista: necesita una propia. Salga de la cuenta y empiece otra vez.',
+    'Estás en tu cuenta, y el registro no escribe en tu lista: necesita una propia. Sal de la cuenta y empieza otra vez.',
   'cluster.js.answering': 'Respondiendo',
   'cluster.js.silent': 'Sin respuesta desde hace {seconds} s',
   'cluster.js.waiting': 'Esperando la primera respuesta',
@@ -71,7 +69,6 @@ export const cluster: Texts<typeof pt> = {
   'cluster.js.noAnswer': 'sin respuesta',
   'cluster.js.heldBy': 'en manos de {name}',
   'cluster.js.direct': 'Directo: ningún balanceador se identificó.',
-  'cluster.js.noNode': 'sin respuesta',
   'cluster.js.slow': 'Todas las escrituras esperan a un nodo lento de la base de datos: {names}',
   'cluster.js.session': 'Hecha en {madeOn}, ahora servida por {server}.',
   'cluster.js.noSession': 'Nadie ha entrado en este navegador.',
@@ -96,8 +93,7 @@ export const cluster: Texts<typeof pt> = {
   'cluster.js.cleaning': 'Limpiando la lista…',
   'cluster.js.cleaned': 'La lista está limpia.',
   'cluster.js.refused': 'El servidor lo rechazó: {message}',
-  'cluster.js.signedOut': 'La sesión terminó. Empiece otra vez para volver a entrar.',
+  'cluster.js.signedOut': 'La sesión ha terminado. Empieza otra vez para volver a entrar.',
   'cluster.js.demonstration': 'Demostración',
-  'cluster.js.shop': 'Demostración',
   'cluster.js.item': 'Prueba'
 }

@@ -16,7 +16,6 @@ export const cluster = {
   'cluster.text': 'Quem responde, por onde passa a resposta e se alguma coisa se perde. Desligue uma máquina e veja.',
   'cluster.noScript':
     'Sem scripts, esta página mostra quem respondeu a este pedido. A fita, as falhas em milissegundos, o caminho pelo balanceador e o registo precisam de scripts.',
-  'cluster.again': 'Perguntar outra vez',
   'cluster.restart': 'Recomeçar',
   'cluster.strip.title': 'As respostas',
   'cluster.strip.help':
@@ -30,7 +29,6 @@ export const cluster = {
   'cluster.events.title': 'Falhas e mudanças',
   'cluster.events.none': 'Ainda nenhuma.',
   'cluster.shares.title': 'Quem respondeu quanto',
-  'cluster.shares.name': 'Servidor',
   'cluster.shares.answers': 'Respostas',
   'cluster.shares.share': 'Parte',
   'cluster.session.title': 'A sessão',
@@ -38,7 +36,7 @@ export const cluster = {
   'cluster.session.logins': 'Entradas repetidas',
   'cluster.ledger.title': 'O registo: perdeu-se alguma coisa?',
   'cluster.ledger.text':
-    'Junta e apaga artigos numa lista própria, pelos formulários do costume. O que foi confirmado fica anotado aqui e é comparado com a lista.',
+    'Adiciona e apaga artigos numa lista própria, pelos formulários do costume. O que foi confirmado fica anotado aqui e é comparado com a lista.',
   'cluster.ledger.check': 'Comparar agora',
   'cluster.ledger.clean': 'Limpar a lista',
   'cluster.ledger.acknowledged': 'confirmados',
@@ -68,7 +66,6 @@ export const cluster = {
   'cluster.js.noAnswer': 'sem resposta',
   'cluster.js.heldBy': 'nas mãos de {name}',
   'cluster.js.direct': 'Direto: nenhum balanceador se identificou.',
-  'cluster.js.noNode': 'sem resposta',
   'cluster.js.slow': 'Todas as escritas esperam por um nó lento da base de dados: {names}',
   'cluster.js.session': 'Feita em {madeOn}, agora servida por {server}.',
   'cluster.js.noSession': 'Ninguém tem sessão iniciada neste navegador.',
@@ -80,7 +77,7 @@ export const cluster = {
   'cluster.js.nothing': 'Ainda não há nada para comparar',
   'cluster.js.unread': 'A lista não respondeu: compara-se assim que responder',
   'cluster.js.checkedAt': 'Comparado às {time}.',
-  'cluster.js.totals': 'Ao todo: {added} juntados, {removed} apagados.',
+  'cluster.js.totals': 'Ao todo: {added} adicionados, {removed} apagados.',
   'cluster.js.stale': 'Leituras atrasadas: {count}.',
   'cluster.js.lost': 'Perdidos: {items}',
   'cluster.js.twice': 'Repetidos: {items}',
@@ -93,8 +90,7 @@ export const cluster = {
   'cluster.js.cleaning': 'A limpar a lista…',
   'cluster.js.cleaned': 'A lista está limpa.',
   'cluster.js.refused': 'O servidor recusou: {message}',
-  'cluster.js.signedOut': 'A sessão acabou. Comece outra vez para voltar a entrar.',
+  'cluster.js.signedOut': 'A sessão terminou. Comece outra vez para voltar a entrar.',
   'cluster.js.demonstration': 'Demonstração',
-  'cluster.js.shop': 'Demonstração',
   'cluster.js.item': 'Prova'
 } as const

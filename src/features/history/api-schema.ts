@@ -55,8 +55,13 @@ const entrySchema = Type.Object(
         'What it did: `add`, `remove`, `tick`, `adjust`, `edit`, `picture`, `clear`, `move`, `copy`, `undo`, …'
     }),
     at: Type.String({ format: 'date-time', description: 'When.' }),
-    who: Type.Union([Type.String(), Type.Null()], { description: 'Who; null for an account that is gone.' }),
-    canUndo: Type.Boolean({ description: 'Whether it may be taken back, unless something else happened meanwhile.' }),
+    who: Type.Union([Type.String(), Type.Null()], {
+      description: 'Who; null for a guest, and for an account that is gone.'
+    }),
+    byGuest: Type.Optional(
+      Type.Boolean({ description: 'Whether somebody did it by a guest link, without an account.' })
+    ),
+    canUndo: Type.Boolean({ description: 'Whether it may be undone, unless something else happened meanwhile.' }),
     undoneBy: Type.Union([Type.Integer(), Type.Null()], { description: 'The change that took it back.' }),
     undoes: Type.Optional(Type.Integer({ description: 'The change that it took back.' })),
     items: Type.Array(

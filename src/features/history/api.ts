@@ -1,13 +1,13 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import type { Static } from 'typebox'
 import { answers, OF_WRITES, ref } from '../../http/api/answers.ts'
-import { itemAsJson, itemIdOf } from '../../http/api/item-schema.ts'
-import { asChange, listParams } from '../../http/api/items.ts'
+import { asChange, itemAsJson, itemIdOf, listParams } from '../../http/api/items.ts'
 import { Problem } from '../../http/api/problem.ts'
 import { keyOf, noQuery, replayed, writeHeaders } from '../../http/api/request.ts'
 import { refusal } from '../../http/refusals.ts'
+import { GUEST } from '../../lists/access.ts'
+import type { ItemContent } from '../../lists/change-detail.ts'
 import type { History, HistoryEntry } from '../../lists/history.ts'
-import type { ItemContent } from '../../lists/item-content.ts'
 import type { Carts } from '../../lists/items.ts'
 import { hashesIn } from '../../lists/pictures/hashes.ts'
 import { ONE } from '../../lists/quantity.ts'
@@ -28,8 +28,12 @@ const asFields = (content: Partial<ItemContent> | null) => {
   }
 }
 
-const asJson = ({ version, kind, at, who, canUndo, undoneBy, detail }: HistoryEntry, idOf: (id: number) => string) => ({
+const asJson = (
+  { version, kind, at, accountId, who, canUndo, undoneBy, detail }: HistoryEntry,
+  idOf: (id: number) => string
+) => ({
   ...{ version, kind, at: new Date(at).toISOString(), who, canUndo, undoneBy },
+  ...(accountId === GUEST && { byGuest: true }),
   ...(detail.undoes !== undefined && { undoes: detail.undoes }),
   items: detail.items.map(({ id, before, after }) => ({
     id: idOf(id),
@@ -136,7 +140,7 @@ export function historyApi(api: FastifyInstance, { history, carts }: { history: 
       schema: {
         ...about,
         operationId: 'undoSince',
-        summary: 'Take back all that happened since a version, within 30 days',
+        summary: 'Undo all that happened since a version, within 30 days',
         querystring: noQuery,
         headers: writeHeaders,
         body: ref('UndoSince'),

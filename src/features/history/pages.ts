@@ -4,20 +4,22 @@ import type { RawForm } from '../../fields.ts'
 import { pageKey, refuseButton } from '../../http/actions.ts'
 import { fieldsOf } from '../../http/forms.ts'
 import { languageOf, translateFor, wantsJson } from '../../http/language.ts'
+import { nameOfList } from '../../http/list-door.ts'
 import { respond } from '../../http/respond.ts'
-import { formatDateTime } from '../../i18n/index.ts'
+import { formatDate, formatDateTime } from '../../i18n/index.ts'
 import { newKey } from '../../keys.ts'
+import { GUEST, suffices } from '../../lists/access.ts'
+import type { ItemContent } from '../../lists/change-detail.ts'
 import type { History, HistoryEntry } from '../../lists/history.ts'
-import { parseVersion } from '../../lists/ids.ts'
-import type { ItemContent } from '../../lists/item-content.ts'
+import { findNamed, parseVersion } from '../../lists/ids.ts'
 import type { Carts } from '../../lists/items.ts'
 import { listButtons } from '../../lists/list-schema.ts'
 import type { Lists } from '../../lists/lists.ts'
-import { findNamed } from '../../lists/naming.ts'
 import { problemText } from '../../lists/pictures/problems.ts'
 import type { Pictures } from '../../lists/pictures/rules.ts'
-import { formatAmount } from '../../lists/quantity.ts'
+import { amountBeside } from '../../lists/quantity.ts'
 import { groupByShop, unordered } from '../../lists/shops/groups.ts'
+import { type HistoryLine, linesOf } from './lines.ts'
 import { inWords, type Known } from './words.ts'
 
 /** Entries say what their items were called then. For entries that are older than so many changes, today's names have to do. */
@@ -33,11 +35,11 @@ interface Parts {
 /** The history of a list: what happened, the list as it was, and buttons that undo it. */
 export function historyPage(pages: FastifyInstance, { history, carts, lists, pictures }: Parts): void {
   const read = async (request: FastifyRequest) => {
-    const { ownerId: accountId, id: named } = request.list
-    const all = await lists.all(request.db, accountId)
+    const { actorId, id: named } = request.list
+    const all = await lists.all(request.db, actorId)
     const list = findNamed(all, named)
     if (!list) throw notFound()
-    return { list, all, name: list.name || translateFor(request)('list.title') }
+    return { list, all, name: nameOfList(request, list) }
   }
   type Read = Awaited<ReturnType<typeof read>>
 
@@ -61,8 +63,9 @@ export function historyPage(pages: FastifyInstance, { history, carts, lists, pic
       item: id => states.get(id),
       list(id) {
         const found = all.find(one => one.id === id)
-        return found && (found.name || t('list.title'))
-      }
+        return found && nameOfList(request, found)
+      },
+      unnamed: nameOfList(request, { ...list, name: '' })
     }
     const texts = new Map<number, string>()
     for (const entry of oldestFirst) {
@@ -73,10 +76,11 @@ export function historyPage(pages: FastifyInstance, { history, carts, lists, pic
       version: entry.version,
       kind: entry.kind,
       text: texts.get(entry.version) ?? '',
-      who: entry.who ?? t('history.nobody'),
+      who: entry.accountId === GUEST ? t('history.guest') : (entry.who ?? t('history.nobody')),
+      isOthers: entry.accountId !== request.list.actorId,
       when: formatDateTime(lang, new Date(entry.at)),
       at: new Date(entry.at).toISOString(),
-      canUndo: entry.canUndo,
+      canUndo: entry.canUndo && suffices(request.list.role, 'writer'),
       undoneBy: entry.undoneBy
     })
   }
@@ -85,20 +89,31 @@ export function historyPage(pages: FastifyInstance, { history, carts, lists, pic
     const here = await read(request)
     const before = parseVersion(request.query.antes)
     const { entries, older } = await history.page(request.db, request.list, before === undefined ? {} : { before })
-    const shown = entries.map(await describe(request, here, entries))
     const { base } = request.list
     return respond(request, reply, {
-      json: () => ({ version: here.list.version, changes: shown, older: older ?? null }),
-      page: () =>
-        reply.page('history', {
+      json: async () => ({
+        version: here.list.version,
+        changes: entries.map(await describe(request, here, entries)),
+        older: older ?? null
+      }),
+      page: async () => {
+        const lines = linesOf(entries)
+        const asShown = await describe(request, here, lines)
+        const lang = languageOf(request)
+        const dayOf = (line?: HistoryLine) => line && formatDate(lang, new Date(line.at))
+        return reply.page('history', {
           base,
           name: here.name,
-          entries: shown,
-          latest: here.list.version,
+          lines: lines.map((line, index) => ({
+            ...asShown(line),
+            first: line.first,
+            isNewDay: dayOf(line) !== dayOf(lines[index - 1])
+          })),
           newer: before === undefined ? null : `${base}/historico`,
           older: older === undefined ? null : `${base}/historico?antes=${older}`,
           operation: newKey()
         })
+      }
     })
   })
 
@@ -108,8 +123,6 @@ export function historyPage(pages: FastifyInstance, { history, carts, lists, pic
     const then = version === undefined ? undefined : await history.asItWas(request.db, request.list, version)
     if (!then) throw notFound()
     const { entries } = await history.page(request.db, request.list, { before: then.version + 1, limit: 1 })
-    const entry = entries.find(one => one.version === then.version)
-    const described = entry && (await describe(request, here, [entry]))(entry)
     const lang = languageOf(request)
     // The order of shops has no history, so the old list is shown in today's order.
     const ordering = wantsJson(request) ? undefined : (await carts.view(request.db, request.list))?.ordering
@@ -118,7 +131,7 @@ export function historyPage(pages: FastifyInstance, { history, carts, lists, pic
       type,
       shop,
       note,
-      amount: formatAmount(thousandths, unit, lang),
+      amount: amountBeside(thousandths, unit, lang),
       isDone: doneAt !== null
     }))
     const photosOf = new Map(then.items.map(item => [item.id, pictures.hashesOf(item)]))
@@ -134,17 +147,18 @@ export function historyPage(pages: FastifyInstance, { history, carts, lists, pic
       return { ...row, photos: problem === undefined ? photos : [], lost: all.length - photos.length }
     }
     return respond(request, reply, {
-      json: () => ({ version: then.version, items: rows }),
+      json: () => ({ version: then.version, items: rows.map(row => ({ ...row, amount: row.amount || '1' })) }),
       page: () =>
         reply.page('as-it-was', {
           problem: hadPhotos && problem !== undefined ? problemText(problem) : null,
           base: request.list.base,
           name: here.name,
           version: then.version,
-          entry: described ?? null,
+          at: entries[0]?.at ?? null,
           groups: groupByShop(rows.filter(({ isDone }) => !isDone).map(withPhotos), ordering ?? unordered),
           done: rows.filter(({ isDone }) => isDone).map(withPhotos),
           isLatest: then.version === here.list.version,
+          mayWrite: suffices(request.list.role, 'writer'),
           operation: newKey()
         })
     })
@@ -160,12 +174,21 @@ export function historyPage(pages: FastifyInstance, { history, carts, lists, pic
       await read(request)
       const version = parseVersion((request.params as { version: string }).version)
       if (version === undefined) throw notFound()
-      const result = await history[kind](db, list, version, pageKey(fieldsOf(request), kind, version))
+      const fields = fieldsOf(request)
+      const operation = pageKey(fields, kind, version)
+      const first = kind === 'undo' ? parseVersion(fields.from) : undefined
+      const result =
+        first === undefined || first === version
+          ? await history[kind](db, list, version, operation)
+          : await history.undoTicks(db, list, { first, last: version }, operation)
       const goTo = `${list.base}/historico`
       if (!('listId' in result)) return refuseButton(request, reply, result.status, { goTo })
       return respond(request, reply, {
         goTo,
-        flash: { kind: 'success', key },
+        flash: {
+          kind: 'success',
+          ...(result.who === undefined ? { key } : { key: 'undo.doneOf', params: { who: result.who } })
+        },
         json: { status: result.status, version: result.version }
       })
     })

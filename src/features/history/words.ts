@@ -1,8 +1,8 @@
 import type { Language, MessageKey, Params, Translate } from '../../i18n/index.ts'
-import { type ItemChange, isTouched } from '../../lists/change-detail.ts'
+import { type Detail, type ItemChange, type ItemContent, isTouched } from '../../lists/change-detail.ts'
 import type { HistoryEntry } from '../../lists/history.ts'
-import type { ItemContent } from '../../lists/item-content.ts'
-import { formatAmount } from '../../lists/quantity.ts'
+import { amountBeside, formatAmount } from '../../lists/quantity.ts'
+import type { ChangeKind } from '../../store/tables.ts'
 import { isolated } from '../../text.ts'
 
 /** Looks up what a change does not say of its items and lists. */
@@ -12,6 +12,8 @@ export interface Known {
   item(id: number): Partial<ItemContent> | undefined
   /** A list's name; undefined for one that is gone. */
   list(id: number): string | undefined
+  /** What this list is called where it has no name. */
+  unnamed: string
 }
 
 /** A sentence names so many items, and counts the others. */
@@ -29,7 +31,7 @@ const OF_ITEMS = {
 /** What a change did, in a sentence without its subject. */
 export function inWords(entry: HistoryEntry, known: Known): string {
   const { t } = known
-  const { items, list, undoes, since, pair, from } = entry.detail
+  const { items, list, undoes, again, pair, from } = entry.detail
   const touched = items.filter(isTouched)
   const said = (words: keyof typeof OF_ITEMS, changed: readonly ItemChange[]) =>
     changed.length === 1
@@ -44,7 +46,7 @@ export function inWords(entry: HistoryEntry, known: Known): string {
     case 'make':
       return t(list?.after.isTemplate ? 'history.madeTemplate' : 'history.made', { name: list?.after.name ?? '' })
     case 'rename':
-      return t('history.renamed', { before: list?.before.name || t('list.title'), after: list?.after.name ?? '' })
+      return t('history.renamed', { before: list?.before.name || known.unnamed, after: list?.after.name ?? '' })
     case 'template':
       return t(list?.after.isTemplate ? 'history.isTemplate' : 'history.isNoTemplate')
     case 'away':
@@ -55,10 +57,13 @@ export function inWords(entry: HistoryEntry, known: Known): string {
       return t('history.dropped')
     case 'restore':
       return t('history.restored')
+    case 'member':
+      return memberInWords(entry, known)
     case 'undo':
-      return undoes === undefined
-        ? t('history.undidSince', { version: since ?? 0 })
-        : t('history.undid', { version: undoes })
+      if (undoes === undefined) return t('history.restoredVersion')
+      return again
+        ? t('history.again', { what: inWords({ ...entry, kind: kindOf(entry.detail) }, known) })
+        : t('history.undid', { what: inWords(undoneIn(entry), known) })
   }
   if (touched.length === 0) return t('history.nothing')
   switch (entry.kind) {
@@ -88,10 +93,38 @@ export function inWords(entry: HistoryEntry, known: Known): string {
   }
   const added = touched.filter(({ before }) => before === null)
   const edited = touched.filter(({ before, after }) => before !== null && after !== null)
+  // Another reading of the same text took the place of these.
+  const replaced = touched.filter(({ after }) => after === null)
   const sentences = added.length > 0 ? [said('added', added)] : []
+  if (replaced.length > 0) sentences.push(said('removed', replaced))
   for (const change of edited.slice(0, NAMED)) sentences.push(editInWords(change, known))
   if (edited.length > NAMED) sentences.push(t('history.andMore', { count: edited.length - NAMED }))
   return sentences.join(' ')
+}
+
+/** What an undo took back, as far as the undo itself tells: what it did, the other way round. */
+function undoneIn(entry: HistoryEntry): HistoryEntry {
+  const { items, list, pair } = entry.detail
+  const before = items.filter(isTouched).map(({ id, before, after }) => ({ id, before: after, after: before }))
+  const detail = {
+    items: before,
+    ...(pair && { pair }),
+    ...(list && { list: { before: list.after, after: list.before } })
+  }
+  return { ...entry, kind: kindOf(detail), detail }
+}
+
+function kindOf({ items, list, pair }: Detail): ChangeKind {
+  if (list) {
+    if ('name' in list.after) return 'rename'
+    if ('isTemplate' in list.after) return 'template'
+    return list.after.putAwayAt === null ? 'back' : 'away'
+  }
+  if (pair) return 'move'
+  if (items.every(({ after }) => after === null))
+    return items.every(({ before }) => before?.doneAt) ? 'clear' : 'remove'
+  const isTick = items.every(({ after }) => after !== null && Object.keys(after).join() === 'doneAt')
+  return isTick ? 'tick' : 'edit'
 }
 
 /** An item as `laranjas (2 kg)`: `2 kg de laranjas` would need the grammar of each language. */
@@ -99,10 +132,8 @@ function nameOf({ id, before, after }: ItemChange, { t, lang, item }: Known): st
   const known = { ...item(id), ...before, ...after }
   if (known.type === undefined) return t('history.someItem')
   const { type, thousandths = 1000, unit = '' } = known
-  const isNew = before === null || after === null
-  return isNew && (thousandths !== 1000 || unit !== '')
-    ? `${isolated(type)} (${isolated(formatAmount(thousandths, unit, lang))})`
-    : isolated(type)
+  const amount = before && after ? '' : amountBeside(thousandths, unit, lang)
+  return amount ? `${isolated(type)} (${isolated(amount)})` : isolated(type)
 }
 
 function namesOf(changes: readonly ItemChange[], known: Known): string {
@@ -140,3 +171,11 @@ const pickAmount = (content: Partial<ItemContent> | null) => ({
   ...(content?.thousandths !== undefined && { thousandths: content.thousandths }),
   ...(content?.unit !== undefined && { unit: content.unit })
 })
+
+/** Who did it is said beside the sentence: joining and leaving are one's own doing, all else is the owner's. */
+function memberInWords({ detail: { member }, accountId }: HistoryEntry, { t }: Known): string {
+  if (!member) return t('history.nothing')
+  const { id, name, after } = member
+  if (id === Math.abs(accountId)) return t(after === null ? 'history.left' : 'history.joined')
+  return t(`history.member.${after ?? 'none'}`, { name: isolated(name) })
+}

@@ -2,13 +2,13 @@ import type { Texts } from '../../i18n/catalogue.ts'
 import type { home as pt } from './texts.pt.ts'
 
 export const home: Texts<typeof pt> = {
-  'index.title': 'The shopping list that does not get lost',
   'index.text':
-    'Write at home, cross off in the shop. Nothing is lost or added twice, even with a weak signal or when a server goes down.',
-  'index.start': 'Create account',
+    'Write at home, tick off in the shop. Nothing is lost or added twice, even with a weak signal or when a server goes down.',
   'index.login': 'I have an account',
   'index.hello': 'Hello, {name}.',
   'index.list': 'Open my list',
+  'offline.title': 'No connection',
+  'offline.text': "This page needs a connection. The lists you've opened on this device work without one.",
   'index.sample.1': 'Sourdough bread',
   'index.sample.1.shop': 'Bakery',
   'index.sample.2': 'Eggs',

@@ -2,31 +2,23 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { badRequest } from '../../errors.ts'
 import { refuseButton } from '../../http/actions.ts'
 import { fieldsOf } from '../../http/forms.ts'
-import { languageOf, translateFor, wantsJson } from '../../http/language.ts'
+import { languageOf, translateFor } from '../../http/language.ts'
 import type { Reason } from '../../http/refusals.ts'
 import { respond } from '../../http/respond.ts'
-import type { MessageKey, Said } from '../../i18n/index.ts'
+import { type Language, type Said, textOf } from '../../i18n/index.ts'
+import type { ItemChange } from '../../lists/change-detail.ts'
 import type { History } from '../../lists/history.ts'
 import { parseId, parseVersion } from '../../lists/ids.ts'
-import type { Carts } from '../../lists/items.ts'
+import type { Carts, Item } from '../../lists/items.ts'
 import { formatAmount } from '../../lists/quantity.ts'
 import { alsoRemoved, saveTicks, saveTicksToo } from './checkboxes.ts'
 import { backTo } from './filter.ts'
 import { respondRemoved } from './removed-items.ts'
-import { parseSeen, parseStep, rowForm, rowKey, saysTicks } from './row-forms.ts'
+import { parseNewQuantity, parseSeen, parseStep, rowForm, rowKey, saysTicks } from './row-forms.ts'
 
 interface Parts {
   carts: Carts
   history: History
-}
-
-/** The words of these buttons, where other pages say it otherwise. */
-const OWN_WORDS: Partial<Record<Reason, MessageKey>> = {
-  reused: 'operation.reusedAction',
-  outOfBounds: 'flash.outOfBounds',
-  undone: 'undo.undone',
-  tooOld: 'undo.tooOld',
-  overtaken: 'undo.overtaken'
 }
 
 /** What the rows and buttons of a list do: each is one keyed change, sent as the state that is wanted, and can be taken back. */
@@ -34,13 +26,16 @@ export function listActions(pages: FastifyInstance, { carts, history }: Parts): 
   // Their answers are too short to be worth compressing.
   const options = { compress: false, config: { form: rowForm, page: `${pages.prefix}/` } } as const
 
-  /** The page on which the button was pressed, as it is now. */
-  const back = (request: FastifyRequest): string => backTo(request.list, fieldsOf(request))
-
-  const refuse = (request: FastifyRequest, reply: FastifyReply, reason: Reason) => {
-    const key = OWN_WORDS[reason]
-    return refuseButton(request, reply, reason, { goTo: back(request), ...(key && { key }) })
+  /** The page on which the button was pressed, as it is now; or that of the item whose quantity was pressed. */
+  const back = (request: FastifyRequest): string => {
+    const { list } = request
+    const fields = fieldsOf(request)
+    const item = parseId(fields.artigo)
+    return item === undefined ? backTo(list, fields) : `${list.base}/artigo/${item}`
   }
+
+  const refuse = (request: FastifyRequest, reply: FastifyReply, reason: Reason) =>
+    refuseButton(request, reply, reason, { goTo: back(request) })
 
   /** `version`: the number of the change; undefined where there was nothing to change. */
   const done = (
@@ -64,6 +59,7 @@ export function listActions(pages: FastifyInstance, { carts, history }: Parts): 
     const fields = fieldsOf(request)
     if (!saysTicks(fields)) throw badRequest()
     const saved = await saveTicks(carts, request)
+    if (!saved && fields.artigo !== undefined) return respond(request, reply, { goTo: back(request) })
     if (!saved) return done(request, reply, undefined, { key: 'flash.nothingTicked' }, { status: 'done' })
     if (!('missing' in saved)) return refuse(request, reply, saved.status)
     const { status, version, missing, asked, message } = saved
@@ -77,19 +73,28 @@ export function listActions(pages: FastifyInstance, { carts, history }: Parts): 
   pages.post('/quantidade', options, async (request, reply) => {
     const { db, list } = request
     const fields = fieldsOf(request)
-    const step = parseStep(fields.step)
+    const step = parseStep(fields.step) ?? parseNewQuantity(fields.step)
     if (!step) throw badRequest()
+    const { id } = step
     const also = await saveTicksToo(carts, request)
-    const result = await carts.adjust(db, list, step.id, step.delta, rowKey(fields, 'adjust', step.id, step.delta))
+    const result =
+      'delta' in step
+        ? await carts.adjust(db, list, id, step.delta, rowKey(fields, 'adjust', id, step.delta))
+        : await carts.edit(db, list, id, { thousandths: { value: step.value } }, rowKey(fields, 'edit', id, step.value))
     if (result.status === 'notThere') {
-      return respondRemoved(history, request, reply, [step.id], { status: 'done', found: false })
+      return respondRemoved(history, request, reply, [id], { status: 'done', found: false })
     }
-    if (!('version' in result)) return refuse(request, reply, result.status)
-    const { status, version, thousandths } = result
-    const item = wantsJson(request) ? undefined : await carts.find(db, list, step.id)
+    if (!('version' in result) || result.status === 'conflict') return refuse(request, reply, result.status)
+    const { status, version } = result
+    const item = await carts.find(db, list, id)
+    const thousandths = 'thousandths' in result ? result.thousandths : (item?.thousandths ?? 0)
     const amount = formatAmount(thousandths, item?.unit ?? '', languageOf(request))
-    const message = { key: 'flash.counted' as const, params: { type: item?.type ?? '', amount }, also }
-    return done(request, reply, version, message, { status, found: true, thousandths, amount })
+    const message = { key: 'list.js.counted' as const, params: { type: item?.type ?? '', amount }, also }
+    return done(request, reply, version, message, {
+      ...{ status, found: true, thousandths, amount },
+      // The button beside a message says what it does, not what was done.
+      ...('value' in step && { message: translateFor(request)(message.key, message.params) })
+    })
   })
 
   pages.post('/apagar', options, async (request, reply) => {
@@ -98,10 +103,14 @@ export function listActions(pages: FastifyInstance, { carts, history }: Parts): 
     const also = await saveTicksToo(carts, request)
     const notThere = () => done(request, reply, undefined, { key: 'flash.notThere', also }, { deleted: false })
     if (id === undefined) return notThere()
-    const result = await carts.removeItems(request.db, request.list, [id], rowKey(fields, 'remove', id))
+    const { db, list } = request
+    const item = await carts.find(db, list, id)
+    const result = await carts.removeItems(db, list, [id], rowKey(fields, 'remove', id))
     if (result.status === 'notThere') return notThere()
     if (!('version' in result)) return refuse(request, reply, result.status)
-    return done(request, reply, result.version, { key: 'flash.deleted', also }, { deleted: true })
+    // Sent twice, it was there only for the first.
+    const message: Said = item ? { key: 'list.js.removed', params: { type: item.type } } : { key: 'flash.deleted' }
+    return done(request, reply, result.version, { ...message, also }, { deleted: true })
   })
 
   pages.post('/limpar', options, async (request, reply) => {
@@ -127,12 +136,58 @@ export function listActions(pages: FastifyInstance, { carts, history }: Parts): 
     if (version === undefined) throw badRequest()
     const result = await history.undo(request.db, request.list, version, rowKey(fields, 'undo', version))
     // After it: what is undone is as the checkboxes showed it, and one that was pressed since is the last word.
-    const also = await saveTicksToo(carts, request)
+    const gone = await saveTicksToo(carts, request)
     if (!('version' in result)) return refuse(request, reply, result.status)
+    const { db, list } = request
+    const said = await undoneMessage(result, languageOf(request), id => carts.find(db, list, id))
     return respond(request, reply, {
       goTo: back(request),
-      flash: { kind: 'success', key: 'undo.done', also },
-      json: { status: result.status, message: translateFor(request)('undo.done'), change: result.version }
+      flash: { kind: 'success', ...said, also: [...(said.also ?? []), ...(gone ?? [])] },
+      json: { status: result.status, message: textOf(translateFor(request), said), change: result.version }
     })
   })
+}
+
+/**
+ * The message after an undo: whose change it took back, where that was somebody else's, and which items came back, left or
+ * are as before, the one by its name, several by their number. `find` is asked for what a change does not say.
+ */
+async function undoneMessage(
+  { items, who }: { items: readonly ItemChange[]; who?: string | undefined },
+  language: Language,
+  find: (id: number) => Promise<Item | undefined>
+): Promise<Said> {
+  const back = items.filter(({ before, after }) => before === null && after?.doneAt === null)
+  const gone = items.filter(({ after }) => after === null)
+  const others = items.filter(item => !back.includes(item) && !gone.includes(item))
+  const also: Said[] = []
+  for (const [key, [one, ...more]] of [
+    ['undo.asBefore', others],
+    ['flash.untickedMany', back],
+    ['undo.removedMany', gone]
+  ] as const) {
+    const said =
+      one && (more.length > 0 ? { key, params: { count: more.length + 1 } } : await stateAfter(one, language, find))
+    if (said) also.push(said)
+  }
+  return {
+    ...(who === undefined ? { key: 'undo.done' } : { key: 'undo.doneOf', params: { who } }),
+    ...(also.length > 0 && { also })
+  }
+}
+
+async function stateAfter(
+  { id, before, after }: ItemChange,
+  language: Language,
+  find: (id: number) => Promise<Item | undefined>
+): Promise<Said | undefined> {
+  if (after === null) return { key: 'list.js.removed', params: { type: before?.type ?? '' } }
+  const item = before === null ? after : await find(id)
+  if (!item) return undefined
+  const { type = '', thousandths = 1000, unit = '', doneAt = null } = item
+  if (before === null || 'doneAt' in after)
+    return { key: doneAt === null ? 'list.js.unticked' : 'list.js.ticked', params: { type } }
+  return 'thousandths' in after
+    ? { key: 'list.js.counted', params: { type, amount: formatAmount(thousandths, unit, language) } }
+    : { key: 'undo.asBefore', params: { type, count: 1 } }
 }

@@ -1,18 +1,19 @@
-import { randomUUID } from 'node:crypto'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { type AnyForm, type FieldErrors, typed } from '../../fields.ts'
 import { refuseForm } from '../../http/actions.ts'
 import { fieldsOf } from '../../http/forms.ts'
-import { languageOf, translateFor } from '../../http/language.ts'
+import { sentJson, translateFor } from '../../http/language.ts'
 import { respond, type Wrong } from '../../http/respond.ts'
-import { textOf } from '../../i18n/index.ts'
+import { newKey } from '../../keys.ts'
 import { entryForm, quickForm } from '../../lists/item-schema.ts'
-import type { Carts, NewItem } from '../../lists/items.ts'
+import type { Carts } from '../../lists/items.ts'
 import { readEntries } from '../../lists/quick-entry/entries.ts'
+import { mayNameShop } from '../../lists/quick-entry/shops.ts'
 import type { Shops } from '../../lists/shops/rules.ts'
-import { addedMessage, type HowWritten } from './added-message.ts'
+import { type HowAdded, tellAdded } from './added.ts'
 import { saveTicks } from './checkboxes.ts'
-import { isUntouched, typedFields } from './forms-html.ts'
+import { errorIn, itemsIn } from './entry-text.ts'
+import { addressOf, filterIn } from './filter.ts'
 import { type ShowList, type Typed, typedIn } from './list-html.ts'
 import type { ListJson } from './list-json.ts'
 import { ticksAfterLogin } from './row-forms.ts'
@@ -25,23 +26,25 @@ const addForms: AnyForm = {
   fields: { ...quickForm.fields, ...entryForm.fields },
   hidden: ['operation', 'merge'],
   repeated: ['boxes', 'was', 'done'],
-  afterLogin: ticksAfterLogin
+  afterLogin: raw => ({
+    ...ticksAfterLogin(raw),
+    ...(typeof raw.loja === 'string' && { typed: [{ name: 'loja', value: raw.loja }] })
+  })
 }
 
 interface Parts {
   carts: Carts
-  shops: Pick<Shops, 'all'>
+  shops: Pick<Shops, 'known'>
   json: ListJson
   show: ShowList
 }
 
 /** Items to add, as a form has them. */
-interface Addition extends HowWritten {
-  items: NewItem[]
+interface Addition extends HowAdded {
   merge: boolean
 }
 
-/** Adds items to a list. A refused form comes back on the page of the list, with what was typed. */
+/** Adds items to a list. A refused form comes back on its page, with what was typed. */
 export function addItems(pages: FastifyInstance, { carts, shops, json, show }: Parts): void {
   const options = {
     compress: false,
@@ -58,14 +61,17 @@ export function addItems(pages: FastifyInstance, { carts, shops, json, show }: P
     // The Enter key on a checkbox presses the form's first button, which is this one.
     if (saved && 'message' in saved && !hasEntry && !hasName) {
       return respond(request, reply, {
-        goTo: `${request.list.base}/`,
+        goTo: pageOf(request),
         flash: { kind: 'success', ...saved.message }
       })
     }
-    // An empty form is refused at the field for entries, as the separate fields may not even be open.
-    const isQuick = hasEntry || (fields.entry !== undefined && isUntouched(typedFields(fields)))
+    const isQuick = hasEntry || (fields.entry !== undefined && !hasName)
     return isQuick ? addQuick(request, reply) : addOne(request, reply)
   })
+
+  /** What was added is the newest, and on the first page; in a shop's view on that. */
+  const pageOf = (request: FastifyRequest) =>
+    addressOf(request.list, { page: 1, shop: filterIn(fieldsOf(request)).shop })
 
   const refusePage = (request: FastifyRequest, reply: FastifyReply, was: Typed) => ({
     json: { operation: was.form.operation },
@@ -83,75 +89,57 @@ export function addItems(pages: FastifyInstance, { carts, shops, json, show }: P
     if (!checked.ok) return refuseFields(request, reply, false, checked.errors)
     // Pages ask for it; programs that know the guide's fields alone get a row for each addition.
     const merge = typed(fields, 'merge') === '1' || fields.boxes !== undefined
-    return add(request, reply, { items: [checked.value], merge, isQuick: false, left: [] })
+    return add(request, reply, { items: [checked.value], merge, isQuick: false, left: [], others: [] })
   }
 
-  /** A line that begins with a shop can be read where the shop is known. */
+  /** Some shops can be read only where they are known. */
   const readQuick = async ({ db, list }: FastifyRequest, text: string) => {
     const read = readEntries(text)
-    if (read.ok || read.errors.every(({ error }) => error.key !== 'quick.onlyShop')) return read
-    return readEntries(text, await shops.all(db, list.actorId))
+    const needsShops = read.ok
+      ? mayNameShop.test(text)
+      : read.errors.some(({ error }) => error.key === 'quick.onlyShop')
+    return needsShops ? readEntries(text, { shops: await shops.known(db, list.actorId) }) : read
   }
 
   const addQuick = async (request: FastifyRequest, reply: FastifyReply) => {
     const fields = fieldsOf(request)
     const read = await readQuick(request, typed(fields, 'entry'))
     if (!read.ok) {
-      const [{ line, error } = { line: 1, error: { key: 'field.required' as const } }] = read.errors
-      const problem = translateFor(request)(error.key, 'params' in error ? error.params : undefined)
-      const isOne = read.errors.length === 1 && line === 1
-      const entry = isOne ? error : { key: 'quick.inLine' as const, params: { line, problem } }
-      return refuseFields(request, reply, true, { entry })
+      return refuseFields(request, reply, true, { entry: errorIn(read.errors, translateFor(request)) })
     }
-    const items: NewItem[] = read.entries.map(({ name, thousandths, unit, shop, note, done }, index) => ({
-      ...{ type: name, thousandths, unit, shop, note, done },
-      written: read.texts[index] ?? ''
-    }))
-    // Without scripts both forms are sent by the buttons of either.
-    if (fields.boxes !== undefined && typed(fields, entryForm.fields.type.name) !== '') {
+    const items = itemsIn(read)
+    // Without scripts a page of an earlier release sends both of its forms.
+    if (typed(fields, entryForm.fields.type.name) !== '') {
       const checked = entryForm.check(fields)
       if (!checked.ok) return refuseFields(request, reply, false, checked.errors)
       items.push(checked.value)
     }
-    return add(request, reply, { items, merge: true, isQuick: true, left: read.left })
+    return add(request, reply, { items, merge: true, isQuick: true, left: read.left, others: read.others })
   }
 
-  const add = async (request: FastifyRequest, reply: FastifyReply, { items, merge, ...asked }: Addition) => {
+  const add = async (request: FastifyRequest, reply: FastifyReply, { merge, ...how }: Addition) => {
     const { db, list } = request
     const fields = fieldsOf(request)
-    const result = await carts.addItems(db, list, items, { key: typed(fields, 'operation') || undefined, merge })
-    if (!('items' in result)) {
-      const was = typedIn(fields, asked.isQuick)
+    const { shop } = filterIn(fields)
+    // To programs what is added again is more of it, as it always was.
+    const isWritten = merge && !sentJson(request)
+    const asked = { key: typed(fields, 'operation') || undefined, merge, isWritten, shop }
+    const result = await carts.addWritten(db, list, how.items, asked)
+    if (!('items' in result || 'again' in result)) {
+      const was = typedIn(fields, how.isQuick)
       if (result.status === 'reused') {
         // The browser kept an old page. What is on it now has not been added, and needs a key of its own.
-        was.form.operation = randomUUID()
+        was.form.operation = newKey()
         return refuseForm(request, reply, 'reused', { ...refusePage(request, reply, was), key: 'operation.reused' })
       }
       return refuseForm(request, reply, result.status, {
         ...refusePage(request, reply, was),
-        field: (asked.isQuick ? quickForm.fields.entry : entryForm.fields.type).name,
-        ...(result.status === 'outOfBounds' && { key: 'flash.outOfBounds' })
+        field: (how.isQuick ? quickForm.fields.entry : entryForm.fields.type).name
       })
     }
-    const { status, version } = result
-    const isNew = status === 'done'
-    const settled = items.map((item, index) => {
-      const { type, thousandths, unit } = result.settled?.[index] ?? item
-      return { ...item, type, thousandths, unit }
-    })
-    const message = isNew
-      ? addedMessage(settled, result, languageOf(request), asked)
-      : { key: 'flash.alreadyAdded' as const, params: { type: items[0]?.type ?? '' } }
     return respond(request, reply, {
-      goTo: `${list.base}/`,
-      flash: { kind: 'success', ...message, ...(isNew ? { undo: { path: `${list.base}/anular`, version } } : {}) },
-      status: isNew ? 201 : 200,
-      json: {
-        status: isNew ? 'added' : status,
-        message: textOf(translateFor(request), message),
-        ...(isNew ? { version } : {}),
-        ...json.answeredBy(request)
-      }
+      goTo: pageOf(request),
+      ...tellAdded(request, json, result, { ...how, shop })
     })
   }
 }

@@ -1,7 +1,6 @@
 import type { Language, Said } from '../../i18n/index.ts'
-import type { Added, Additions, NewItem } from '../../lists/items.ts'
-import { formatAmount } from '../../lists/quantity.ts'
-import { unitFor } from '../../lists/unit-forms.ts'
+import type { Added, Additions, Again, NewItem } from '../../lists/items.ts'
+import { formatAmount, ONE } from '../../lists/quantity.ts'
 import { isolated } from '../../text.ts'
 
 /** A message names so many items, and cuts long names: it has to fit into a cookie. */
@@ -31,12 +30,57 @@ export function addedMessage(
   language: Language,
   { isQuick, left }: HowWritten
 ): Said {
-  const [only] = asked
-  const [made] = added.items
-  const message = asked.length === 1 && only && made ? ofOne(only, made, language, isQuick) : ofMany(asked, added)
-  if (left.length === 0) return message
-  return { ...message, also: [...(message.also ?? []), { key: 'flash.left', params: { texts: someOf(left) } }] }
+  const { again = [] } = added
+  const isAgain = new Set(again.map(({ index }) => index))
+  const counted = asked.filter((_, index) => !isAgain.has(index))
+  const news = partOf(added, index => !isAgain.has(index))
+  const [only] = counted
+  const [made] = news.items
+  const messages: Said[] = []
+  if (counted.length === 1 && only && made) messages.push(ofOne(only, made, language, isQuick))
+  else if (counted.length > 0) messages.push(ofMany(counted, news))
+  if (again.length > 0) {
+    messages.push(ofAgain(again, partOf(added, index => isAgain.has(index)).items, language))
+  }
+  if (left.length > 0) messages.push({ key: 'flash.left', params: { texts: someOf(left) } })
+  const [first, ...others] = messages.flatMap(({ also = [], ...said }) => [said, ...also]) as [Said, ...Said[]]
+  return { ...first, ...(others.length > 0 && { also: others }) }
 }
+
+/** What became of some of the additions. */
+function partOf({ items, each }: Additions, isPart: (index: number) => boolean): Additions {
+  const places = each.filter((_, index) => isPart(index))
+  const changed = [...new Set(places)].filter(place => place >= 0)
+  return { items: changed.map(place => items[place] as Added), each: places.map(place => changed.indexOf(place)) }
+}
+
+/** What is to buy already, and was not counted once more. @param changed those of it that got a shop or a note */
+function ofAgain(again: readonly Again[], changed: readonly Added[], language: Language): Said {
+  const [only] = again
+  const also = gotShops(changed)
+  if (again.length > 1 || !only) {
+    return { key: 'flash.againMany', params: { names: someOf(again.map(({ item }) => item.type)) }, also }
+  }
+  const { item, asked } = only
+  if (also.length === 0 && asked.shop === '' && item.shop !== '') {
+    also.push({ key: 'flash.keptShop', params: { shop: item.shop } })
+  }
+  if (asked.thousandths === ONE && asked.unit === '') return { key: 'flash.again', params: { type: item.type }, also }
+  const amount = formatAmount(item.thousandths, item.unit, language)
+  return { key: 'flash.againAmount', params: { type: item.type, amount }, also }
+}
+
+/** The shops that items got which had none. */
+function gotShops(changed: readonly Added[]): Said[] {
+  const [shop, ...others] = changed.filter(gotShop).map(({ after }) => after?.shop ?? '')
+  if (shop === undefined) return []
+  return [changed.length === 1 ? { key: 'flash.gotShop', params: { shop } } : manyGotShop([shop, ...others])]
+}
+
+const manyGotShop = (shops: readonly string[]): Said => ({
+  key: 'flash.manyGotShop',
+  params: { count: shops.length, shops: someOf(shops) }
+})
 
 /**
  * The shop of an item that an addition without a shop was added to. The message names it, as nobody would look for the
@@ -56,12 +100,16 @@ function ofOne(asked: NewItem, made: Added, language: Language, isQuick: boolean
   const { type, thousandths, unit, shop, done } = asked
   if (!isQuick && !made.merged) return { key: 'flash.added', params: { type } }
   const now = made.after?.thousandths ?? thousandths
-  const amount = formatAmount(now, made.merged ? unitFor(now, unit) : unit, language)
+  const amount = formatAmount(now, unit, language)
   const params = { type, amount, shop }
   const keptShop = shopOfRow(asked, made)
   const kept: Said[] = keptShop ? [{ key: 'flash.keptShop', params: { shop: keptShop } }] : []
   if (done) return { key: 'flash.quickDone', params, also: kept }
-  if (!made.merged) return { key: shop === '' ? 'flash.quick' : 'flash.quickAt', params }
+  if (!made.merged) {
+    const isOne = now === ONE && unit === ''
+    if (shop === '') return { key: isOne ? 'flash.added' : 'flash.quick', params }
+    return { key: isOne ? 'flash.addedAt' : 'flash.quickAt', params }
+  }
   const also: Said[] = gotShop(made) ? [{ key: 'flash.gotShop', params: { type, shop } }] : kept
   return { key: cameBack(made) ? 'flash.cameBack' : 'flash.merged', params, also }
 }
@@ -72,11 +120,8 @@ function ofMany(asked: readonly NewItem[], { items: added, each }: Additions): S
   if (ticked > 0) also.push({ key: 'flash.manyDone', params: { count: ticked } })
   const merged = added.filter(one => one.merged)
   if (merged.length > 0) also.push({ key: 'flash.manyMerged', params: { count: merged.length } })
-  const withShop = merged.filter(gotShop)
-  if (withShop.length > 0) {
-    const shops = someOf(withShop.map(({ after }) => after?.shop ?? ''))
-    also.push({ key: 'flash.manyGotShop', params: { count: withShop.length, shops } })
-  }
+  const shops = merged.filter(gotShop).map(({ after }) => after?.shop ?? '')
+  if (shops.length > 0) also.push(manyGotShop(shops))
   const kept = added.flatMap((made, place) => {
     const [shop] = asked.flatMap((one, index) => (each[index] === place ? shopOfRow(one, made) || [] : []))
     return shop ?? []

@@ -1,18 +1,18 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { TSchema } from 'typebox'
 import { answers, OF_WRITES, ref } from '../../http/api/answers.ts'
-import { parseItemRef } from '../../http/api/item-schema.ts'
-import { asChange, listParams, newItemIn, notThere } from '../../http/api/items.ts'
+import { asChange, itemAsJson, listParams, newItemIn, notThere, parseItemRef } from '../../http/api/items.ts'
 import { invalid, Problem } from '../../http/api/problem.ts'
 import { keyOf, noQuery, replayed, writeHeaders } from '../../http/api/request.ts'
 import { parseListId } from '../../http/list-door.ts'
 import { type Reason, refusal } from '../../http/refusals.ts'
 import { digest } from '../../keys.ts'
+import type { ListId } from '../../lists/access.ts'
+import type { ItemContent } from '../../lists/change-detail.ts'
 import type { History } from '../../lists/history.ts'
+import type { ItemRef } from '../../lists/ids.ts'
 import type { Added, Carts, Done } from '../../lists/items.ts'
-import type { ItemRef, ListId } from '../../lists/rows.ts'
-import { additionsAsJson } from './api-added.ts'
-import type { ClearingBody, CopyBody, FillingBody, ItemsToAddBody, MoveBody } from './api-schema-many.ts'
+import type { AddedItemJson, ClearingBody, CopyBody, FillingBody, ItemsToAddBody, MoveBody } from './api-schema.ts'
 
 /** What cannot be an id is the name of nothing, and is said to be missing as such. */
 const refOf = (text: string): ItemRef => parseItemRef(text) ?? text
@@ -197,4 +197,22 @@ export function manyItemsApi(api: FastifyInstance, { carts, history }: { carts: 
       return sendAdditions(request, reply, outcome, merge)
     }
   )
+}
+
+/** What additions became, in their order, as the change left it. */
+export async function additionsAsJson(
+  request: FastifyRequest,
+  history: History,
+  { items, each, listId, version }: Done<{ items: Added[]; each: number[] }>,
+  merge: boolean
+): Promise<AddedItemJson[]> {
+  const grown = items.filter(({ merged }) => merged).map(({ id }) => id)
+  const where = { accountId: request.list.ownerId, listId, version }
+  const then = await history.itemsAfter(request.db, where, grown)
+  const shown = items.map(({ id, after, merged }) => {
+    const item = merged ? then.get(id) : { ...(after as ItemContent), id, version }
+    if (!item) throw new Problem('not_found')
+    return { ...itemAsJson(item, listId), ...(merge && { merged }) }
+  })
+  return each.map(place => shown[place] as AddedItemJson)
 }

@@ -3,22 +3,20 @@ import Type, { type Static } from 'typebox'
 import { answers, answersUnlessKnown, OF_WRITES, ref } from '../../http/api/answers.ts'
 import {
   type AdjustmentBody,
-  editsOf,
-  type ItemChangesBody,
-  itemAsJson,
-  toThousandths
-} from '../../http/api/item-schema.ts'
-import {
   asChange,
   contentIn,
+  editsOf,
   ITEM,
   ITEMS,
+  type ItemChangesBody,
+  itemAsJson,
   itemOf,
   itemParams,
   LOCATION,
   listParams,
   newItemIn,
-  notThere
+  notThere,
+  toThousandths
 } from '../../http/api/items.ts'
 import { invalid, Problem } from '../../http/api/problem.ts'
 import {
@@ -35,14 +33,13 @@ import {
 } from '../../http/api/request.ts'
 import { refusal } from '../../http/refusals.ts'
 import type { History } from '../../lists/history.ts'
+import { MAX_ID } from '../../lists/ids.ts'
 import type { Carts, Done, Item, NotEdited, Refused } from '../../lists/items.ts'
 import { MAX_QUANTITY } from '../../lists/quantity.ts'
-import { additionsAsJson } from './api-added.ts'
-import { type ItemToAddBody, itemSchemas } from './api-schema-many.ts'
+import { additionsAsJson } from './api-many.ts'
+import { type ItemToAddBody, itemSchemas } from './api-schema.ts'
 
 const MOST = 1000
-/** Before it are all: no database makes an id so large. */
-const MAX_ID = 2_147_483_647
 const pageQuery = Type.Object(
   {
     limit: Type.Optional(Type.Integer({ minimum: 1, maximum: MOST, default: 500, description: 'Items on a page.' })),

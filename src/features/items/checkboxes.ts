@@ -29,7 +29,7 @@ export async function saveTicks(carts: Carts, request: FastifyRequest): Promise<
   const item =
     only !== undefined && found.length === 1 && !wantsJson(request) ? await carts.find(db, list, only) : undefined
   const message: Said = item
-    ? { key: isTicked ? 'flash.ticked' : 'flash.unticked', params: { type: item.type } }
+    ? { key: isTicked ? 'list.js.ticked' : 'list.js.unticked', params: { type: item.type } }
     : { key: isTicked ? 'flash.tickedMany' : 'flash.untickedMany', params: { count: found.length } }
   return { ...result, asked, message }
 }

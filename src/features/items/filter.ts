@@ -1,6 +1,8 @@
+import { badRequest } from '../../errors.ts'
 import { type RawForm, typed } from '../../fields.ts'
 import { parseId } from '../../lists/ids.ts'
 import { entryForm, quickForm } from '../../lists/item-schema.ts'
+import { isFarLonger, MAX_TEXT } from '../../text.ts'
 
 /** Which part of a list a page shows. */
 export interface Filter {
@@ -13,6 +15,8 @@ export interface Filter {
 /** Reads `?loja=Lidl` as that shop alone, and `?loja=` as what may be bought anywhere. Forms have the same as hidden fields. */
 export function filterIn(fields: unknown): Filter {
   const { pagina, loja } = fields as RawForm
+  // No shop is called that, and to compare it with others would take long.
+  if (typeof loja === 'string' && isFarLonger(loja, MAX_TEXT)) throw badRequest('bad_field')
   return { page: parseId(pagina) ?? 1, shop: typeof loja === 'string' ? loja : undefined }
 }
 

@@ -1,28 +1,28 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { notFound } from '../../errors.ts'
 import { type AnyForm, type RawForm, typed } from '../../fields.ts'
-import { refuseForm } from '../../http/actions.ts'
+import { pageKey, refuseForm } from '../../http/actions.ts'
 import { fieldsOf } from '../../http/forms.ts'
 import { languageOf } from '../../http/language.ts'
 import { nothingWrong, respond, type Wrong } from '../../http/respond.ts'
-import { digest, newKey } from '../../keys.ts'
+import { newKey } from '../../keys.ts'
+import { suffices } from '../../lists/access.ts'
 import type { History } from '../../lists/history.ts'
 import { parseId } from '../../lists/ids.ts'
-import { editForm } from '../../lists/item-schema.ts'
-import type { Carts, Item } from '../../lists/items.ts'
+import { entryForm } from '../../lists/item-schema.ts'
+import type { Carts, FoundItem, Item } from '../../lists/items.ts'
 import { hashesIn } from '../../lists/pictures/hashes.ts'
-import { formatQuantity } from '../../lists/quantity.ts'
-import { removalOf } from './list-html.ts'
+import { formatAmount, formatQuantity, stepOf } from '../../lists/quantity.ts'
 import { respondRemoved } from './removed-items.ts'
 
-type FieldName = keyof typeof editForm.fields
+type FieldName = keyof typeof entryForm.fields
 
 /** What goes along with it: what the page showed in each field, and which of two values is chosen. */
 const sentForm: AnyForm = {
-  fields: editForm.fields,
+  fields: entryForm.fields,
   hidden: [
-    ...editForm.hidden,
-    ...Object.values(editForm.fields).flatMap(({ name }) => [`seen_${name}`, `pick_${name}`])
+    ...entryForm.hidden,
+    ...Object.values(entryForm.fields).flatMap(({ name }) => [`seen_${name}`, `pick_${name}`])
   ]
 }
 
@@ -40,15 +40,15 @@ export function itemPage(
 ): void {
   /** An item as its form has it, by the names of the fields. */
   const valuesOf = (request: FastifyRequest, item: Item): Record<string, string> => ({
-    [editForm.fields.type.name]: item.type,
-    [editForm.fields.thousandths.name]: formatQuantity(item.thousandths, languageOf(request)),
-    [editForm.fields.unit.name]: item.unit,
-    [editForm.fields.shop.name]: item.shop,
-    [editForm.fields.note.name]: item.note
+    [entryForm.fields.type.name]: item.type,
+    [entryForm.fields.thousandths.name]: formatQuantity(item.thousandths, languageOf(request)),
+    [entryForm.fields.unit.name]: item.unit,
+    [entryForm.fields.shop.name]: item.shop,
+    [entryForm.fields.note.name]: item.note
   })
 
   interface Shown {
-    item: Item
+    item: FoundItem
     /** What is in the fields. */
     form: Record<string, string>
     /** What was there before they were changed, where that is not what the item has now. */
@@ -56,27 +56,38 @@ export function itemPage(
     choices: Choice[]
   }
 
-  const show = (request: FastifyRequest, reply: FastifyReply, { item, form, seen, choices }: Shown, wrong: Wrong) =>
-    reply.page('item', {
+  const show = async (
+    request: FastifyRequest,
+    reply: FastifyReply,
+    { item, form, seen, choices }: Shown,
+    wrong: Wrong
+  ) => {
+    const writers = item.isShared ? await history.writersOf(request.db, request.list, item) : undefined
+    return reply.page('item', {
       base: request.list.base,
       item,
-      fields: editForm.fields,
+      fields: entryForm.fields,
       seen: seen ?? valuesOf(request, item),
       form,
       choices: choices.map(choice => ({
         ...choice,
-        name: editForm.fields[choice.field].name,
-        label: editForm.fields[choice.field].label
+        name: entryForm.fields[choice.field].name,
+        label: entryForm.fields[choice.field].label,
+        who: writers?.others[choice.field]
       })),
+      writers,
+      mayWrite: suffices(request.list.role, 'writer'),
       photos: hashesIn(item.pictures),
       hasPictures,
       operation: newKey(),
-      removal: removalOf(request.list),
+      step: stepOf(item.unit),
+      amount: formatAmount(item.thousandths, item.unit, languageOf(request)),
       ...wrong
     })
+  }
 
   const idIn = ({ params }: FastifyRequest) => parseId((params as { item: string }).item)
-  const find = async (request: FastifyRequest): Promise<Item | undefined> => {
+  const find = async (request: FastifyRequest): Promise<FoundItem | undefined> => {
     const id = idIn(request)
     return id === undefined ? undefined : carts.find(request.db, request.list, id)
   }
@@ -96,7 +107,7 @@ export function itemPage(
     const now = valuesOf(request, item)
     const was = Object.fromEntries(Object.entries(now).map(([name, value]) => [`seen_${name}`, value]))
     const kept = { ...now, ...was, ...request.query }
-    return show(request, reply, { item, form: editForm.typed(kept), seen: seenOf(kept), choices: [] }, nothingWrong)
+    return show(request, reply, { item, form: entryForm.typed(kept), seen: seenOf(kept), choices: [] }, nothingWrong)
   })
 
   pages.post(
@@ -105,8 +116,8 @@ export function itemPage(
     async (request, reply) => {
       const { list } = request
       const fields = fieldsOf(request)
-      const form = editForm.typed(fields)
-      const checked = editForm.check(fields)
+      const form = entryForm.typed(fields)
+      const checked = entryForm.check(fields)
       const pageWith = (shown: Shown) => ({ page: (wrong: Wrong) => show(request, reply, shown, wrong) })
       if (!checked.ok) {
         const item = await find(request)
@@ -119,10 +130,10 @@ export function itemPage(
       const id = idIn(request)
       if (id === undefined) throw notFound()
 
-      const before = editForm.check(seenOf(fields))
-      const names = Object.keys(editForm.fields) as FieldName[]
+      const before = entryForm.check(seenOf(fields))
+      const names = Object.keys(entryForm.fields) as FieldName[]
       const changed = names.filter(name => {
-        if (typed(fields, `pick_${editForm.fields[name].name}`) === 'theirs') return false
+        if (typed(fields, `pick_${entryForm.fields[name].name}`) === 'theirs') return false
         return !before.ok || before.value[name] !== checked.value[name]
       })
       if (changed.length === 0) {
@@ -134,25 +145,20 @@ export function itemPage(
       const edits = Object.fromEntries(
         changed.map(name => [name, { value: checked.value[name], ...(before.ok ? { seen: before.value[name] } : {}) }])
       )
-      const operation = typed(fields, 'operation')
-      const key =
-        operation === '' ? undefined : digest(operation, 'edit', id, ...changed.map(name => checked.value[name]))
+      const key = pageKey(fields, 'edit', id, ...changed.map(name => checked.value[name]))
       const result = await carts.edit(request.db, list, id, edits, key)
       if (result.status === 'notThere') return itemRemoved(request, reply)
       if (result.status === 'reused') {
         const item = await find(request)
         if (!item) return itemRemoved(request, reply)
-        return refuseForm(request, reply, 'reused', {
-          ...pageWith({ item, form, seen: seenOf(fields), choices: [] }),
-          key: 'operation.reusedAction'
-        })
+        return refuseForm(request, reply, 'reused', pageWith({ item, form, seen: seenOf(fields), choices: [] }))
       }
       if (result.status === 'conflict') {
         const { item } = result
         if (!item) return itemRemoved(request, reply)
         const theirs = valuesOf(request, item)
         const choices = result.conflicts.map(({ field }) => {
-          const name = editForm.fields[field as FieldName].name
+          const name = entryForm.fields[field as FieldName].name
           return { field: field as FieldName, theirs: theirs[name] ?? '', yours: form[name] ?? '' }
         })
         return refuseForm(request, reply, 'conflict', pageWith({ item, form, choices }))
@@ -177,4 +183,4 @@ export function itemPage(
 
 /** The values that were on the page, under the names of the fields. */
 const seenOf = (fields: RawForm): Record<string, string> =>
-  Object.fromEntries(Object.values(editForm.fields).map(({ name }) => [name, typed(fields, `seen_${name}`)]))
+  Object.fromEntries(Object.values(entryForm.fields).map(({ name }) => [name, typed(fields, `seen_${name}`)]))

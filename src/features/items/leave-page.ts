@@ -1,9 +1,9 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { AnyForm } from '../../fields.ts'
-import { setFlash } from '../../http/flash.ts'
 import { fieldsOf } from '../../http/forms.ts'
 import { chooseLanguage } from '../../http/language-choice.ts'
 import { logOut } from '../../http/log-out.ts'
+import { setFlash } from '../../http/respond.ts'
 import type { Carts } from '../../lists/items.ts'
 import { saveTicksToo } from './checkboxes.ts'
 import { backTo } from './filter.ts'
@@ -11,7 +11,10 @@ import { rowForm } from './row-forms.ts'
 
 const languageForm: AnyForm = { ...rowForm, hidden: [...(rowForm.hidden ?? []), 'lang'] }
 
-/** The site's own buttons on the page of a list. Without scripts they send the list's checkboxes, which are saved first. */
+/**
+ * Where tabs that release 68212b8 opened send the language and the end of a session, with the list's checkboxes, which are saved
+ * first. No page of today does.
+ */
 export function leavingList(pages: FastifyInstance, { carts }: { carts: Carts }): void {
   const page = `${pages.prefix}/`
 

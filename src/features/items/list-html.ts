@@ -1,16 +1,16 @@
-import { randomUUID } from 'node:crypto'
-import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
+import type { FastifyReply, FastifyRequest } from 'fastify'
 import { notFound } from '../../errors.ts'
 import { type RawForm, typed } from '../../fields.ts'
-import { languageOf, translateFor } from '../../http/language.ts'
-import { ReadyParts } from '../../http/ready-parts.ts'
+import { fieldsOf } from '../../http/forms.ts'
+import { languageOf } from '../../http/language.ts'
+import { nameOfList } from '../../http/list-door.ts'
 import type { Wrong } from '../../http/respond.ts'
+import { newKey } from '../../keys.ts'
 import { entryForm, quickForm } from '../../lists/item-schema.ts'
 import type { Carts } from '../../lists/items.ts'
+import { fold } from '../../text.ts'
 import { addressOf, filterIn } from './filter.ts'
-import { cachedForms } from './forms-html.ts'
-import { cachedRows } from './rows-html.ts'
-import { showList } from './shown-list.ts'
+import { asShown, type ShownRow, showList } from './shown-list.ts'
 
 /** What is in the two forms that add items, and the key under which either is sent. */
 export interface Typed {
@@ -21,58 +21,51 @@ export interface Typed {
 }
 
 export function typedIn(raw: RawForm, isQuick: boolean): Typed {
-  const operation = typed(raw, 'operation') || randomUUID()
+  const operation = typed(raw, 'operation') || newKey()
   return { entry: typed(raw, 'entry'), form: { ...entryForm.typed(raw), operation }, isQuick }
 }
 
-/** Where the buttons of an item lead that remove it; the guide's address removes those of the first list. */
-export const removalOf = ({ id: list, base }: FastifyRequest['list']): string =>
-  list === 'first' ? '/apagar_artigo' : `${base}/apagar`
-
 export type ShowList = ReturnType<typeof listHtml>
 
-/** Returns what renders the page of a list. */
-export function listHtml(pages: FastifyInstance, { carts }: { carts: Carts }) {
-  const rowsHtml = cachedRows((of, rows) => pages.part('rows', of.lang, { ...of, rows }))
-  const { fields } = entryForm
-  const formsHtml = cachedForms((lang, of) =>
-    pages.part('forms', lang, { ...of, fields, quickFields: quickForm.fields })
-  )
-
+/** Returns what renders the page of a list, or that with a field for each thing: whichever has the form that was sent. */
+export function listHtml({ carts }: { carts: Carts }) {
   return async (request: FastifyRequest, reply: FastifyReply, was: Typed, wrong: Wrong) => {
     const { list } = request
     const { base } = list
     const view = await carts.view(request.db, list)
     if (!view) throw notFound()
-    const filter = filterIn(request.query)
-    const { groups, done, ticked, page, pages: pageCount } = showList(view.items, view.ordering, filter)
+    const filter = filterIn(request.method === 'POST' ? fieldsOf(request) : request.query)
+    const { groups, done, ticked, page, pages: pageCount, shops } = showList(view.items, view.ordering, filter)
+    if (!was.isQuick) return reply.page('new-item', { base, shops, fields: entryForm.fields, ...was, ...wrong })
     const lang = languageOf(request)
-    const csrfToken = reply.formToken()
-    const rowsOf = { lang, base, removal: removalOf(list) }
-    const hasRows = groups.length > 0 || done.length > 0
-    const ready = new ReadyParts()
-    const data = {
-      heading: view.list.name || translateFor(request)('list.title'),
+    const tickedBy = view.isShared && done.length > 0 ? await carts.tickedBy(request.db, list, view.list.id) : undefined
+    const shown = (rows: readonly ShownRow[]) => rows.map(row => asShown(row, lang, tickedBy))
+    return reply.page('list', {
+      heading: nameOfList(request, view.list),
       isNamed: view.list.name !== '',
+      number: view.list.id,
+      version: view.list.version,
+      mayWrite: list.role !== 'reader',
       base,
-      csrfToken,
-      forms: ready.put(...formsHtml(lang, { base, hasRows, csrfToken, ...was, ...wrong })),
-      hasRows,
-      groups: groups.map(({ shop, rows }) => ({ shop, rows: ready.put(...rowsHtml(rowsOf, rows)) })),
-      basket: done.length > 0 ? ready.put(...rowsHtml(rowsOf, done)) : '',
-      shown: done.length,
+      // A first list on which nothing was written yet is a new customer's.
+      isUsed: view.list.version > 0 || !view.list.isFirst,
+      shops: shops.map(shop => ({ shop, isHere: fold(shop) === fold(filter.shop ?? '') })),
+      quickFields: quickForm.fields,
+      hasRows: groups.length > 0 || done.length > 0,
+      groups: groups.map(({ shop, rows }) => ({ shop, rows: shown(rows) })),
+      basket: shown(done),
       ticked,
       pages: pageCount,
       was: done.map(({ item }) => `${item.id}:${item.version}`).join(),
-      operation: randomUUID(),
+      operation: newKey(),
       isOneShop: filter.shop !== undefined,
       shop: filter.shop ?? '',
       pageNumber: page,
       src: addressOf(list, { ...filter, page }),
       older: page < pageCount ? addressOf(list, { ...filter, page: page + 1 }) : null,
       newer: page > 1 ? addressOf(list, { ...filter, page: page - 1 }) : null,
+      ...was,
       ...wrong
-    }
-    return reply.page('list', data, ready)
+    })
   }
 }

@@ -1,36 +1,64 @@
 import type { FastifyInstance } from 'fastify'
 import { type RawForm, typed } from '../../fields.ts'
+import { languageOf } from '../../http/language.ts'
 import { nothingWrong, respond } from '../../http/respond.ts'
+import type { Language } from '../../i18n/index.ts'
 import { parseId } from '../../lists/ids.ts'
 import { entryForm } from '../../lists/item-schema.ts'
 import type { Carts } from '../../lists/items.ts'
+import { formatQuantity } from '../../lists/quantity.ts'
+import { readEntries } from '../../lists/quick-entry/entries.ts'
 import type { Shops } from '../../lists/shops/rules.ts'
 import { addItems } from './add-page.ts'
-import { typedFields } from './forms-html.ts'
+import { filterIn } from './filter.ts'
 import { listHtml, typedIn } from './list-html.ts'
 import type { ListJson } from './list-json.ts'
+import { addOffered } from './more-page.ts'
 
 interface Parts {
   carts: Carts
-  shops: Pick<Shops, 'all'>
+  shops: Pick<Shops, 'known'>
   json: ListJson
+}
+
+/** A line as the fields have it, written in the view of a shop or not. One that says more than one item is a name. */
+function fieldsOfLine(query: RawForm, language: Language): RawForm {
+  const { type, thousandths, unit, shop, note } = entryForm.fields
+  const text = typed(query, 'entry')
+  const here = filterIn(query).shop ?? ''
+  const read = readEntries(text)
+  const [entry] = read.ok && read.entries.length === 1 ? read.entries : []
+  if (!entry) return { [type.name]: text, [thousandths.name]: '1', [shop.name]: here }
+  return {
+    [type.name]: entry.name,
+    [thousandths.name]: formatQuantity(entry.thousandths, language),
+    [unit.name]: entry.unit,
+    [shop.name]: entry.shop || here,
+    [note.name]: entry.note
+  }
 }
 
 /** The page of a list, which also adds items. */
 export function listPage(pages: FastifyInstance, { carts, shops, json }: Parts): void {
-  const show = listHtml(pages, { carts })
+  const show = listHtml({ carts })
 
   // `slash`: the address in logs and metrics is `/carrinho/`, as redirects have it.
   pages.get<{ Querystring: RawForm }>('/', { prefixTrailingSlash: 'slash' }, async (request, reply) => {
     const { query } = request
     // What was typed before a login is in the query.
     const isQuick = typed(query, entryForm.fields.type.name) === ''
-    const was = typedIn({ ...query, ...typedFields(query) }, isQuick)
     return respond(request, reply, {
       json: () => json.read(request, reply, parseId(query.before)),
-      page: () => show(request, reply, was, nothingWrong)
+      page: () => show(request, reply, typedIn(query, isQuick), nothingWrong)
     })
   })
 
+  /** An item with a field for each thing. Who began to write it in the list's one field goes on with it here. */
+  pages.get<{ Querystring: RawForm }>('/novo', { config: { needs: 'writer' } }, async (request, reply) => {
+    const begun = fieldsOfLine(request.query, languageOf(request))
+    return show(request, reply, typedIn(begun, false), nothingWrong)
+  })
+
   addItems(pages, { carts, shops, json, show })
+  addOffered(pages, { carts, json })
 }

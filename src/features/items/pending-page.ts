@@ -1,11 +1,11 @@
 import type { FastifyInstance } from 'fastify'
 import { notFound } from '../../errors.ts'
 import type { RawForm } from '../../fields.ts'
-import { setFlash } from '../../http/flash.ts'
 import { languageOf } from '../../http/language.ts'
+import { setFlash } from '../../http/respond.ts'
 import { newKey } from '../../keys.ts'
 import type { Carts } from '../../lists/items.ts'
-import { formatAmount } from '../../lists/quantity.ts'
+import { amountBeside } from '../../lists/quantity.ts'
 import { backTo, carried } from './filter.ts'
 import { PENDING_PAGE, pendingIn } from './row-forms.ts'
 
@@ -35,7 +35,7 @@ export function pendingTicks(pages: FastifyInstance, { carts }: { carts: Carts }
       base: list.base,
       rows: rows.map(({ id, type, thousandths, unit, shop, doneAt }) => ({
         ...{ id, type, shop, isTicked: doneAt === null },
-        amount: formatAmount(thousandths, unit, lang)
+        amount: amountBeside(thousandths, unit, lang)
       })),
       was: rows.flatMap(({ id, version, doneAt }) => (doneAt === null ? [] : `${id}:${version}`)).join(),
       gone: done.size + open.size - there.length,

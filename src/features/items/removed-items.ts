@@ -10,7 +10,9 @@ import { addressOf, filterIn } from './filter.ts'
 function messageOf(removal: Removal | undefined, count: number): Said {
   if (!removal) return { key: 'flash.gone' }
   if (count > 1) return { key: 'flash.goneMany', params: { count } }
-  return { key: removal.isMove ? 'flash.goneElsewhere' : 'flash.goneOne', params: { type: removal.type } }
+  const { type, who, isMove } = removal
+  if (isMove) return { key: 'flash.goneElsewhere', params: { type } }
+  return who === undefined ? { key: 'flash.goneOne', params: { type } } : { key: 'flash.goneBy', params: { type, who } }
 }
 
 /**

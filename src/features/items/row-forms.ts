@@ -1,5 +1,5 @@
 import { type AfterLogin, type AnyForm, type RawForm, typed } from '../../fields.ts'
-import { digest } from '../../keys.ts'
+import { pageKey } from '../../http/actions.ts'
 import { MOST_IDS, parseId, parseIds } from '../../lists/ids.ts'
 import { carried } from './filter.ts'
 
@@ -11,7 +11,7 @@ import { carried } from './filter.ts'
  */
 export const rowForm: AnyForm = {
   fields: {},
-  hidden: ['operation', 'boxes', 'seen', 'was', 'step', 'version', 'id', 'loja', 'pagina'],
+  hidden: ['operation', 'boxes', 'seen', 'was', 'step', 'version', 'id', 'artigo', 'loja', 'pagina'],
   repeated: ['done'],
   afterLogin: raw => ({ typed: carried(raw), ...ticksAfterLogin(raw) })
 }
@@ -23,11 +23,8 @@ export const isOfPage = ({ boxes, seen }: RawForm): boolean => boxes !== undefin
  * The key of what a button of the rows does. A page has a single key, so it is made of that and of what the button does; a
  * program has a key for each request.
  */
-export function rowKey(fields: RawForm, ...what: (string | number)[]): string | undefined {
-  const operation = typed(fields, 'operation')
-  if (operation === '') return undefined
-  return isOfPage(fields) ? digest(operation, ...what) : operation
-}
+export const rowKey = (fields: RawForm, ...what: (string | number)[]): string | undefined =>
+  isOfPage(fields) ? pageKey(fields, ...what) : typed(fields, 'operation') || undefined
 
 export interface SeenItem {
   id: number
@@ -90,6 +87,13 @@ export function pendingIn(query: RawForm): { done: number[]; open: number[]; at:
   const at = typed(query, 'desde')
   if (!done || !open || done.length + open.length === 0 || !/^\d{1,15}$/.test(at)) return undefined
   return { done, open, at: Number(at) }
+}
+
+/** `7=12000`: an item, and how many thousandths it shall be. */
+export function parseNewQuantity(raw: unknown): { id: number; value: number } | undefined {
+  const [, id, value] = /^(\d{1,10})=(\d{1,8})$/.exec(typeof raw === 'string' ? raw : '') ?? []
+  const known = parseId(id)
+  return known === undefined ? undefined : { id: known, value: Number(value) }
 }
 
 /** `7:-1000`: an item, and by how many thousandths its quantity changes. */

@@ -1,11 +1,11 @@
-import type { Language } from '../../i18n/index.ts'
+import { type Language, translator } from '../../i18n/index.ts'
 import type { Item } from '../../lists/items.ts'
-import { formatAmount, formatQuantity, ONE } from '../../lists/quantity.ts'
-import { groupByShop, type Ordering, onlyShop } from '../../lists/shops/groups.ts'
+import { amountBeside } from '../../lists/quantity.ts'
+import { type Group, groupByShop, type Ordering, onlyShop } from '../../lists/shops/groups.ts'
 import type { Filter } from './filter.ts'
 
 /** Rows on one page of a long list, and those of its basket below them. */
-const SHOWN_ROWS = 500
+export const SHOWN_ROWS = 500
 const SHOWN_TICKED = 200
 
 /** What a page shows of an item. */
@@ -18,16 +18,12 @@ export interface ShownItem {
   type: string
   note: string
   shop: string
-  unit: string
-  thousandths: number
-  /** `1,5`, and with the unit `1,5 kg`. */
-  number: string
   amount: string
-  /** By how many thousandths the buttons − and + change it. */
-  step: number
-  /** The button − would leave nothing. */
-  isLeast: boolean
+  /** The name with the amount. */
+  label: string
   hasPictures: boolean
+  /** The first name of somebody else who ticked it, as the row has no room for more, or that it was a guest. */
+  tickedBy: string | undefined
 }
 
 export interface ShownRow {
@@ -37,6 +33,8 @@ export interface ShownRow {
 }
 
 export interface ShownList {
+  /** Where something is still to be bought, also what this page leaves out. */
+  shops: string[]
   groups: { shop: string; rows: ShownRow[] }[]
   done: ShownRow[]
   /** The number of ticked items; `done` has those of this page. */
@@ -45,12 +43,14 @@ export interface ShownList {
   pages: number
 }
 
-/** − and + change grams and millilitres by a hundred, all else by one. */
-const stepOf = (unit: string): number => (unit === 'g' || unit === 'ml' ? 100 * ONE : ONE)
-
-export function asShown({ item, row }: ShownRow, lang: Language): ShownItem {
+export function asShown(
+  { item, row }: ShownRow,
+  lang: Language,
+  tickedBy?: ReadonlyMap<number, string | null>
+): ShownItem {
   const { id, version, doneAt, type, note, shop, unit, thousandths, pictures } = item
-  const step = stepOf(unit)
+  const amount = amountBeside(thousandths, unit, lang)
+  const who = tickedBy?.get(id)
   return {
     id,
     row,
@@ -59,28 +59,28 @@ export function asShown({ item, row }: ShownRow, lang: Language): ShownItem {
     type,
     note,
     shop,
-    unit,
-    thousandths,
-    number: formatQuantity(thousandths, lang),
-    amount: formatAmount(thousandths, unit, lang),
-    step,
-    isLeast: thousandths <= step,
-    hasPictures: pictures !== null
+    amount,
+    label: amount ? `${type}, ${amount}` : type,
+    hasPictures: pictures !== null,
+    tickedBy: who === null ? translator(lang)('history.guest') : who?.split(' ', 1)[0]
   }
 }
 
-/** The list as a page shows it: what is still to be bought by shop, in the account's order, and what is ticked below. */
+/**
+ * The list as a page shows it: what is still to be bought by shop, in the account's order, and what is ticked below. In the view of
+ * one shop, what may be bought anywhere comes below what is of that shop.
+ */
 export function showList(items: readonly Item[], ordering: Ordering, filter: Filter): ShownList {
   const open = groupByShop(
     items.filter(item => item.doneAt === null),
     ordering
   )
   const ticked = items.filter(item => item.doneAt !== null)
-  const isHere = (item: Item) =>
-    filter.shop === undefined || onlyShop(groupByShop([item], ordering), filter.shop) !== undefined
-  const here = filter.shop === undefined ? undefined : onlyShop(open, filter.shop)
-  const groups = filter.shop === undefined ? open : here ? [here] : []
-  const done = ticked.filter(isHere)
+  const { shop } = filter
+  const inView = (all: Group<Item>[]) =>
+    shop === undefined ? all : [...new Set([shop, ''])].flatMap(one => onlyShop(all, one) ?? [])
+  const groups = inView(open)
+  const done = shop === undefined ? ticked : ticked.filter(item => inView(groupByShop([item], ordering)).length > 0)
 
   // Every page has a part of the basket: otherwise it could be cleared from the last page only.
   const rows = groups.reduce((sum, group) => sum + group.items.length, 0)
@@ -103,6 +103,7 @@ export function showList(items: readonly Item[], ordering: Ordering, filter: Fil
   }
   const inBasket = done.slice(basketStart, basketStart + SHOWN_TICKED)
   return {
+    shops: open.flatMap(({ shop }) => shop || []),
     groups: groups
       .map((group, number) => ({ shop: group.shop, rows: take(group.items, number) }))
       .filter(group => group.rows.length > 0),

@@ -20,9 +20,17 @@ const listSchema = Type.Object(
   {
     ...described,
     open: Type.Integer({ description: 'Items that are to buy.' }),
-    done: Type.Integer({ description: 'Items that are ticked off.' })
+    done: Type.Integer({ description: 'Items that are ticked off.' }),
+    role: Type.String({
+      enum: ['owner', 'writer', 'reader'],
+      description: 'What the account may do with it: `reader` reads, `writer` changes what is on it, `owner` all.'
+    })
   },
-  { $id: 'List', description: 'A list of the account.', examples: [{ ...EXAMPLE, open: 3, done: 1 }] }
+  {
+    $id: 'List',
+    description: 'A list that the account may use: its own, or one that somebody shares.',
+    examples: [{ ...EXAMPLE, open: 3, done: 1, role: 'owner' }]
+  }
 )
 const removedListSchema = Type.Object(
   { ...described, removedAt: Type.String({ format: 'date-time', description: 'When it was removed.' }) },

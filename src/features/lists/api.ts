@@ -3,6 +3,7 @@ import type { Static } from 'typebox'
 import { answers, answersUnlessKnown, OF_WRITES, ref } from '../../http/api/answers.ts'
 import { getCaller } from '../../http/api/bearer.ts'
 import { asChange, listParams } from '../../http/api/items.ts'
+import { describeList, listAsJson, momentOf } from '../../http/api/lists.ts'
 import { invalid, Problem } from '../../http/api/problem.ts'
 import {
   etagOf,
@@ -17,17 +18,10 @@ import {
 } from '../../http/api/request.ts'
 import { API } from '../../http/api/scope.ts'
 import { type Reason, refusal } from '../../http/refusals.ts'
-import type { Done, ListInfo } from '../../lists/items.ts'
+import type { Done } from '../../lists/items.ts'
 import type { CountedListInfo, Lists } from '../../lists/lists.ts'
 import { hasControl, isVisible, withoutUnseen } from '../../text.ts'
 import { type listChangesSchema, listSchemas, type newListSchema } from './api-schema.ts'
-
-const momentOf = (at: number | null) => (at === null ? null : new Date(at).toISOString())
-const describe = ({ id, name, version, isFirst, isTemplate, putAwayAt }: ListInfo) => ({
-  ...{ id: String(id), name, version, isFirst, isTemplate },
-  putAwayAt: momentOf(putAwayAt)
-})
-const asJson = ({ open, done, ...list }: CountedListInfo) => ({ ...describe(list), open, done })
 
 function checkName(given: string): string {
   const error = hasControl(given) ? 'field.controlCharacters' : isVisible(given) ? undefined : 'field.required'
@@ -58,13 +52,13 @@ export function listsApi(api: FastifyInstance, { lists }: { lists: Lists }): voi
     if (outcome.status === 'stale') {
       const now = await find(request)
       reply.header('etag', etagOf(now.version))
-      throw refusal(outcome.status, asJson(now))
+      throw refusal(outcome.status, listAsJson(now))
     }
     if (!('listId' in outcome)) throw refusal(outcome.status)
-    const { listId, version, status } = outcome
-    const then = await lists.after(request.db, request.list.ownerId, listId, version)
+    const { version, status } = outcome
+    const then = await lists.after(request.db, request.list, outcome)
     if (!then) throw new Problem('not_found')
-    return replayed(reply.header('etag', etagOf(version)), status).send(asJson(then))
+    return replayed(reply.header('etag', etagOf(version)), status).send(listAsJson(then))
   }
 
   api.get(
@@ -74,10 +68,10 @@ export function listsApi(api: FastifyInstance, { lists }: { lists: Lists }): voi
         ...about,
         operationId: 'listLists',
         summary: 'All lists',
-        response: answers({ description: 'The lists, those that were put away too.', body: ref('Lists') })
+        response: answers({ description: 'The lists, archived ones too.', body: ref('Lists') })
       }
     },
-    async request => ({ lists: (await lists.all(request.db, getCaller(request).account.id)).map(asJson) })
+    async request => ({ lists: (await lists.all(request.db, getCaller(request).account.id)).map(listAsJson) })
   )
 
   api.get(
@@ -92,7 +86,7 @@ export function listsApi(api: FastifyInstance, { lists }: { lists: Lists }): voi
     },
     async request => {
       const removed = await lists.recentlyRemoved(request.db, getCaller(request).account.id)
-      return { lists: removed.map(one => ({ ...describe(one), removedAt: momentOf(one.removedAt) })) }
+      return { lists: removed.map(one => ({ ...describeList(one), removedAt: momentOf(one.removedAt) })) }
     }
   )
 
@@ -142,13 +136,14 @@ export function listsApi(api: FastifyInstance, { lists }: { lists: Lists }): voi
     },
     async (request, reply) => {
       const found = await find(request)
-      return sendVersion(request, reply, found.version, asJson(found))
+      return sendVersion(request, reply, found.version, listAsJson(found))
     }
   )
 
   api.patch<{ Body: Static<typeof listChangesSchema> }>(
     '/lists/:list',
     {
+      config: { needs: 'owner' },
       schema: {
         ...about,
         operationId: 'editList',
@@ -178,6 +173,7 @@ export function listsApi(api: FastifyInstance, { lists }: { lists: Lists }): voi
   api.delete(
     '/lists/:list',
     {
+      config: { needs: 'owner' },
       schema: {
         ...about,
         operationId: 'removeList',
@@ -203,6 +199,7 @@ export function listsApi(api: FastifyInstance, { lists }: { lists: Lists }): voi
   api.post(
     '/lists/:list/restore',
     {
+      config: { needs: 'owner' },
       schema: {
         ...about,
         operationId: 'restoreList',

@@ -3,17 +3,16 @@ import { notFound } from '../../errors.ts'
 import { type RawForm, typed } from '../../fields.ts'
 import { pageKey, refuseButton, refuseForm } from '../../http/actions.ts'
 import { fieldsOf } from '../../http/forms.ts'
-import { lastListOf } from '../../http/last-list.ts'
-import { baseOf } from '../../http/list-door.ts'
+import { baseOf, lastListOf, nameOfList } from '../../http/list-door.ts'
 import { getAccount } from '../../http/members.ts'
 import { nothingWrong, respond, type Wrong } from '../../http/respond.ts'
 import { searchForm } from '../../http/search-form.ts'
 import { newKey } from '../../keys.ts'
-import { ownList } from '../../lists/access.ts'
-import type { Carts } from '../../lists/items.ts'
+import { listIdOf } from '../../lists/ids.ts'
+import type { Carts, ListInfo } from '../../lists/items.ts'
 import { listButtons, listForm, parseListRef } from '../../lists/list-schema.ts'
 import type { Lists } from '../../lists/lists.ts'
-import { listIdOf } from '../../lists/naming.ts'
+import { memberStore } from '../../lists/member-queries.ts'
 
 const PAGE = '/listas/'
 const SHORT = { compress: false } as const
@@ -36,6 +35,7 @@ export function listsPage(app: FastifyInstance, { lists, carts }: { lists: Lists
   const show = async (request: FastifyRequest, reply: FastifyReply, raw: RawForm, wrong: Wrong) =>
     reply.page('lists', {
       ...(await read(request)),
+      nameOf: (list: ListInfo) => nameOfList(request, list),
       search: searchForm.fields,
       fields: listForm.fields,
       form: { ...listForm.typed(raw), operation: typed(raw, 'operation') || newKey() },
@@ -89,7 +89,7 @@ export function listsPage(app: FastifyInstance, { lists, carts }: { lists: Lists
     const [from, to] = [parseListRef(fields.from), parseListRef(fields.to)]
     if (from === undefined || to === undefined) throw notFound()
     const goTo = `${baseOf(to)}/`
-    const list = ownList(getAccount(request).id, to)
+    const list = await memberStore.accessTo(request.db, getAccount(request).id, to)
     const result = await carts.fill(request.db, list, from, pageKey(fields, 'fill', from, to))
     if (result.status === 'nothing') {
       return respond(request, reply, {

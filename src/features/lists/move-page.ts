@@ -4,15 +4,15 @@ import { type RawForm, typed } from '../../fields.ts'
 import { pageKey, refuseForm } from '../../http/actions.ts'
 import { fieldsOf } from '../../http/forms.ts'
 import { languageOf, translateFor } from '../../http/language.ts'
-import { baseOf } from '../../http/list-door.ts'
+import { baseOf, nameOfList } from '../../http/list-door.ts'
 import { nothingWrong, respond, type Wrong } from '../../http/respond.ts'
 import { newKey } from '../../keys.ts'
-import { parseIds } from '../../lists/ids.ts'
+import { suffices } from '../../lists/access.ts'
+import { findNamed, listIdOf, parseIds } from '../../lists/ids.ts'
 import type { Carts } from '../../lists/items.ts'
 import { listButtons, parseListRef } from '../../lists/list-schema.ts'
 import type { Lists } from '../../lists/lists.ts'
-import { findNamed, listIdOf } from '../../lists/naming.ts'
-import { formatAmount } from '../../lists/quantity.ts'
+import { amountBeside } from '../../lists/quantity.ts'
 
 interface Chosen {
   ids: readonly number[]
@@ -25,31 +25,30 @@ export function movePage(pages: FastifyInstance, { lists, carts }: { lists: List
   const show = async (request: FastifyRequest, reply: FastifyReply, chosen: Chosen, wrong: Wrong) => {
     const { db, list } = request
     const view = await carts.view(db, list)
-    const all = await lists.all(db, list.ownerId)
+    const all = await lists.all(db, list.actorId)
     if (!view) throw notFound()
-    const t = translateFor(request)
     const here = findNamed(all, list.id)
     return reply.page('move', {
       base: list.base,
-      name: view.list.name || t('list.title'),
+      name: nameOfList(request, view.list),
       items: view.items.map(({ id, type, thousandths, unit, shop, doneAt }) => ({
         id,
         type,
         shop,
         isDone: doneAt !== null,
-        amount: formatAmount(thousandths, unit, languageOf(request)),
+        amount: amountBeside(thousandths, unit, languageOf(request)),
         isChosen: chosen.isAll || chosen.ids.includes(id)
       })),
       targets: all
-        .filter(one => one !== here)
-        .map(one => ({ ref: String(listIdOf(one)), name: one.name || t('list.title') })),
+        .filter(one => one !== here && suffices(one.role, 'writer'))
+        .map(one => ({ ref: String(listIdOf(one)), name: nameOfList(request, one) })),
       to: chosen.to,
       operation: newKey(),
       ...wrong
     })
   }
 
-  pages.get<{ Querystring: RawForm }>('/mover', (request, reply) => {
+  pages.get<{ Querystring: RawForm }>('/mover', { config: { needs: 'writer' } }, (request, reply) => {
     const ids = parseIds(request.query.artigo) ?? []
     return respond(request, reply, { page: () => show(request, reply, { ids, to: '' }, nothingWrong) })
   })
@@ -86,8 +85,9 @@ export function movePage(pages: FastifyInstance, { lists, carts }: { lists: List
     if (!('listId' in result)) return refuseForm(request, reply, result.status, { page })
     const count = 'items' in result ? result.items.length : ids.length - result.missing.length
     if (count === 0) return respondNothing(result.status)
-    const all = await lists.all(db, list.ownerId)
-    const name = all.find(one => listIdOf(one) === to || one.id === to)?.name || t('list.title')
+    const all = await lists.all(db, list.actorId)
+    const there = all.find(one => listIdOf(one) === to || one.id === to)
+    const name = there ? nameOfList(request, there) : t('list.title')
     return respond(request, reply, {
       goTo: `${list.base}/`,
       flash: {

@@ -3,22 +3,19 @@ import { notFound } from '../../errors.ts'
 import { type RawForm, typed } from '../../fields.ts'
 import { pageKey, refuseButton } from '../../http/actions.ts'
 import { fieldsOf } from '../../http/forms.ts'
-import { translateFor } from '../../http/language.ts'
-import { baseOf } from '../../http/list-door.ts'
+import { baseOf, nameOfList } from '../../http/list-door.ts'
 import { nothingWrong, respond, type Wrong } from '../../http/respond.ts'
 import type { MessageKey } from '../../i18n/index.ts'
 import { newKey } from '../../keys.ts'
+import { suffices } from '../../lists/access.ts'
+import { findNamed, listIdOf } from '../../lists/ids.ts'
 import { listButtons, listForm } from '../../lists/list-schema.ts'
 import type { CountedListInfo, Lists } from '../../lists/lists.ts'
-import { findNamed, listIdOf } from '../../lists/naming.ts'
 import type { DbSession } from '../../store/db-session.ts'
 
 const ALL_LISTS = '/listas/'
 
 type Result = Awaited<ReturnType<Lists['remove' | 'restore' | 'rename']>>
-
-const nameIn = (request: FastifyRequest, list: Pick<CountedListInfo, 'name'> | undefined) =>
-  list?.name || translateFor(request)('list.title')
 
 /** Answers a button that changed a list as a whole. */
 function respondChanged(
@@ -47,7 +44,7 @@ export function listOptionsPage(pages: FastifyInstance, { lists }: { lists: List
 
   /** The list of the request, and all others. @throws AppError not_found */
   const read = async ({ db, list: asked }: FastifyRequest) => {
-    const all = await lists.all(db, asked.ownerId)
+    const all = await lists.all(db, asked.actorId)
     const info = findNamed(all, asked.id)
     if (!info) throw notFound()
     // The first list has a number, too, but its own pages are those at /carrinho.
@@ -58,11 +55,13 @@ export function listOptionsPage(pages: FastifyInstance, { lists }: { lists: List
 
   const show = async (request: FastifyRequest, reply: FastifyReply, raw: RawForm | undefined, wrong: Wrong) => {
     const { info, list, others } = await read(request)
-    const choice = (one: CountedListInfo) => ({ ref: listIdOf(one), name: nameIn(request, one) })
+    const choice = (one: CountedListInfo) => ({ ref: listIdOf(one), name: nameOfList(request, one) })
     return reply.page('list-options', {
-      list: { ...info, base: list.base, ref: list.id, shownName: nameIn(request, info) },
-      targets: others.filter(({ isTemplate, putAwayAt }) => !isTemplate && putAwayAt === null).map(choice),
-      templates: others.filter(({ isTemplate }) => isTemplate).map(choice),
+      list: { ...info, base: list.base, ref: list.id, shownName: nameOfList(request, info) },
+      targets: others
+        .filter(one => !one.isTemplate && one.putAwayAt === null && suffices(one.role, 'writer'))
+        .map(choice),
+      templates: suffices(info.role, 'writer') ? others.filter(({ isTemplate }) => isTemplate).map(choice) : [],
       fields: listForm.fields,
       form: raw ? listForm.typed(raw) : { name: info.name },
       operation: newKey(),
@@ -74,7 +73,7 @@ export function listOptionsPage(pages: FastifyInstance, { lists }: { lists: List
     respond(request, reply, { page: () => show(request, reply, undefined, nothingWrong) })
   )
 
-  pages.post('/nome', { compress: false, config: { form: listForm, page } }, async (request, reply) => {
+  pages.post('/nome', { compress: false, config: { form: listForm, page, needs: 'owner' } }, async (request, reply) => {
     const fields = fieldsOf(request)
     const { list } = await read(request)
     const checked = listForm.check(fields)
@@ -97,14 +96,18 @@ export function listOptionsPage(pages: FastifyInstance, { lists }: { lists: List
     press: (db: DbSession, found: Read, fields: RawForm) => Promise<Result>,
     after: (base: string, fields: RawForm) => { goTo: string; key: MessageKey }
   ) =>
-    pages.post(path, { compress: false, config: { form: listButtons, page } }, async (request, reply) => {
-      const fields = fieldsOf(request)
-      const found = await read(request)
-      const { base } = found.list
-      const result = await press(request.db, found, fields)
-      const name = nameIn(request, found.info)
-      return respondChanged(request, reply, result, { base, name, ...after(base, fields) })
-    })
+    pages.post(
+      path,
+      { compress: false, config: { form: listButtons, page, needs: 'owner' } },
+      async (request, reply) => {
+        const fields = fieldsOf(request)
+        const found = await read(request)
+        const { base } = found.list
+        const result = await press(request.db, found, fields)
+        const name = nameOfList(request, found.info)
+        return respondChanged(request, reply, result, { base, name, ...after(base, fields) })
+      }
+    )
 
   button(
     '/modelo',
@@ -136,15 +139,13 @@ export function listOptionsPage(pages: FastifyInstance, { lists }: { lists: List
 
 /** Restores a removed list, which has no other page. The first list is never removed. */
 export function listRestoring(pages: FastifyInstance, { lists }: { lists: Lists }): void {
-  const options = { compress: false, config: { form: listButtons, page: ALL_LISTS } } as const
+  const options = { compress: false, config: { form: listButtons, page: ALL_LISTS, needs: 'owner' } } as const
   pages.post('/listas/:list/recuperar', options, async (request, reply) => {
     const { db, list } = request
     const removed = await lists.recentlyRemoved(db, list.ownerId)
     const result = await lists.restore(db, list, pageKey(fieldsOf(request), 'restore', list.id))
-    const name = nameIn(
-      request,
-      removed.find(({ id }) => id === list.id)
-    )
+    const found = removed.find(({ id }) => id === list.id)
+    const name = found ? nameOfList(request, found) : ''
     const { base } = list
     return respondChanged(request, reply, result, { base, goTo: `${base}/`, key: 'flash.listRestored', name })
   })

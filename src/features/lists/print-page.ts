@@ -1,10 +1,11 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { notFound } from '../../errors.ts'
-import { languageOf, translateFor } from '../../http/language.ts'
+import { languageOf } from '../../http/language.ts'
+import { nameOfList } from '../../http/list-door.ts'
 import { respond } from '../../http/respond.ts'
 import { listAsText } from '../../lists/as-text.ts'
 import type { Carts } from '../../lists/items.ts'
-import { formatAmount } from '../../lists/quantity.ts'
+import { amountBeside } from '../../lists/quantity.ts'
 import { groupByShop } from '../../lists/shops/groups.ts'
 
 /** A list on paper, and as text to send to somebody. What is in the basket is in neither. */
@@ -17,7 +18,7 @@ export function printPage(pages: FastifyInstance, { carts }: { carts: Carts }): 
       view.items.filter(({ doneAt }) => doneAt === null),
       view.ordering
     )
-    return { base: list.base, name: view.list.name || translateFor(request)('list.title'), groups }
+    return { base: list.base, name: nameOfList(request, view.list), groups }
   }
 
   pages.get('/imprimir', async (request, reply) => {
@@ -34,7 +35,7 @@ export function printPage(pages: FastifyInstance, { carts }: { carts: Carts }): 
             items: items.map(({ type, thousandths, unit, note }) => ({
               type,
               note,
-              amount: formatAmount(thousandths, unit, lang)
+              amount: amountBeside(thousandths, unit, lang)
             }))
           }))
         })

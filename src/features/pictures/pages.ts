@@ -4,7 +4,6 @@ import { notFound, picturesAway } from '../../errors.ts'
 import type { FieldError } from '../../field-error.ts'
 import { type RawForm, typed } from '../../fields.ts'
 import { FilesError } from '../../files/errors.ts'
-import { type ZipEntry, zip } from '../../files/zip.ts'
 import { pageKey, refuseButton, refuseForm } from '../../http/actions.ts'
 import { isKnown } from '../../http/etags.ts'
 import { fieldsOf } from '../../http/forms.ts'
@@ -14,17 +13,17 @@ import { getAccount } from '../../http/members.ts'
 import { nothingWrong, respond, type Wrong } from '../../http/respond.ts'
 import { logSecurity } from '../../http/security-log.ts'
 import { sendJpeg, sendKnown, tagOf } from '../../http/send-file.ts'
-import { isUpload, type Upload, type UploadRoom, uploads } from '../../http/uploads.ts'
+import { isUpload, NOT_KEPT, type Upload, type UploadRoom, uploads } from '../../http/uploads.ts'
 import { newKey } from '../../keys.ts'
+import { suffices } from '../../lists/access.ts'
 import { parseId } from '../../lists/ids.ts'
 import type { Carts, Item } from '../../lists/items.ts'
 import { MAX_OF_ITEM, MAX_SENT_MB } from '../../lists/pictures/hashes.ts'
 import { problemText } from '../../lists/pictures/problems.ts'
 import type { Pictures } from '../../lists/pictures/rules.ts'
+import { type ZipEntry, zip } from './zip.ts'
 
 const FIELD = 'fotografia'
-/** In the address of the page: what was chosen there did not come along. */
-const CHOOSE_AGAIN = 'escolher'
 
 interface Parts {
   carts: Carts
@@ -51,6 +50,7 @@ export async function picturesPage(pages: FastifyInstance, { carts, pictures, ro
       base: reply.request.list.base,
       item: { id: item.id, type: item.type },
       hashes,
+      mayWrite: suffices(reply.request.list.role, 'writer'),
       hasRoom: hashes.length < MAX_OF_ITEM,
       most: MAX_OF_ITEM,
       mostMegabytes: MAX_SENT_MB,
@@ -74,7 +74,7 @@ export async function picturesPage(pages: FastifyInstance, { carts, pictures, ro
   pages.get<{ Querystring: RawForm }>('/artigo/:item/fotografias', async (request, reply) => {
     const item = await find(request)
     return respond(request, reply, {
-      page: () => show(reply, item, nothingWrong, request.query[CHOOSE_AGAIN] !== undefined)
+      page: () => show(reply, item, nothingWrong, request.query[NOT_KEPT] !== undefined)
     })
   })
 
@@ -89,9 +89,7 @@ export async function picturesPage(pages: FastifyInstance, { carts, pictures, ro
       if (id === undefined) throw notFound()
       const result = await pictures.remove(db, list, id, hash, pageKey(fields, 'no picture', id, hash))
       const goTo = `${list.base}/artigo/${id}/fotografias`
-      if (!('listId' in result)) {
-        return refuseButton(request, reply, result.status, { goTo, key: 'operation.reusedAction' })
-      }
+      if (!('listId' in result)) return refuseButton(request, reply, result.status, { goTo })
       const { status, version, found } = result
       return respond(request, reply, {
         goTo,
@@ -126,7 +124,7 @@ export async function picturesPage(pages: FastifyInstance, { carts, pictures, ro
   await pages.register(async senders => {
     uploads(senders, room)
     const options = {
-      config: { page: `${pages.prefix}/artigo/:item/fotografias?${CHOOSE_AGAIN}=1`, holdsFile: true }
+      config: { page: `${pages.prefix}/artigo/:item/fotografias?${NOT_KEPT}=1`, holdsFile: true }
     }
 
     senders.post('/artigo/:item/fotografias', { ...options, errorHandler: refuseTooLarge }, async (request, reply) => {
@@ -172,7 +170,7 @@ export async function picturesPage(pages: FastifyInstance, { carts, pictures, ro
     if (error.code !== 'too_large') throw error
     if (request.outage) throw request.outage
     // The door opens for forms that were read.
-    request.list = findList(request)
+    request.list = await findList(request)
     const refused = refuseField(request, reply, await find(request))
     return refused.with(413, error.code, { key: 'picture.tooLarge', params: { max: MAX_SENT_MB } })
   }

@@ -1,13 +1,12 @@
 import type { FastifyInstance } from 'fastify'
 import type { RawForm } from '../../fields.ts'
 import { languageOf } from '../../http/language.ts'
+import { baseOf, nameOfList } from '../../http/list-door.ts'
 import { getAccount } from '../../http/members.ts'
 import { respond } from '../../http/respond.ts'
 import { queryOf, searchForm } from '../../http/search-form.ts'
-import { formatAmount } from '../../lists/quantity.ts'
-import type { Found, Search } from './rules.ts'
-
-const baseOf = ({ list }: Found) => (list.id === 'first' ? '/carrinho' : `/listas/${list.id}`)
+import { amountBeside } from '../../lists/quantity.ts'
+import type { Search } from './rules.ts'
 
 /** What is on any of an account's lists. */
 export function searchPage(app: FastifyInstance, { search }: { search: Search }): void {
@@ -16,9 +15,10 @@ export function searchPage(app: FastifyInstance, { search }: { search: Search })
     const { found, more } = await search.find(request.db, getAccount(request).id, query)
     const shown = found.map(one => ({
       ...one,
-      amount: formatAmount(one.thousandths, one.unit, languageOf(request)),
+      amount: amountBeside(one.thousandths, one.unit, languageOf(request)),
       isDone: one.doneAt !== null,
-      base: baseOf(one)
+      base: baseOf(one.list.id),
+      listName: nameOfList(request, { ...one.list, isFirst: one.list.id === 'first' })
     }))
     return respond(request, reply, {
       json: () => ({

@@ -1,6 +1,7 @@
 import { and, desc, eq, isNull, lte } from 'drizzle-orm'
+import { placeOfItems } from '../../lists/access.ts'
 import type { Db } from '../../store/db.ts'
-import { items, lists } from '../../store/tables.ts'
+import { accounts, items, lists, members } from '../../store/tables.ts'
 
 const itemColumns = {
   id: items.id,
@@ -30,6 +31,18 @@ export const searchStore = {
       .select(itemColumns)
       .from(items)
       .where(and(eq(items.accountId, accountId), lte(items.id, before === undefined ? LAST : before - 1)))
+      .orderBy(desc(items.id))
+      .limit(limit),
+
+  /** On lists that others share with the account, the newest first, at most `limit`; `listId` is the number of the list. */
+  shared: async (db: Db, accountId: number, limit: number): Promise<(ItemRow & { list: string; owner: string })[]> =>
+    db
+      .select({ ...itemColumns, listId: lists.id, list: lists.name, owner: accounts.name })
+      .from(members)
+      .innerJoin(lists, and(eq(lists.id, members.listId), isNull(lists.removedAt)))
+      .innerJoin(accounts, eq(accounts.id, lists.ownerId))
+      .innerJoin(items, and(eq(items.accountId, lists.ownerId), eq(items.listId, placeOfItems)))
+      .where(eq(members.accountId, accountId))
       .orderBy(desc(items.id))
       .limit(limit),
 

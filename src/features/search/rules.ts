@@ -1,7 +1,7 @@
-import { quantityIn } from '../../lists/item-content.ts'
+import { quantityIn } from '../../lists/quantity.ts'
 import type { Store } from '../../open-store.ts'
 import type { DbSession } from '../../store/db-session.ts'
-import { fold } from '../../text-fold.ts'
+import { fold } from '../../text.ts'
 import type { ItemRow, ListRow } from './queries.ts'
 
 /** Items that are shown; whoever has more writes more. */
@@ -12,7 +12,7 @@ const PART = 2000
 
 export interface Found extends Omit<ItemRow, 'listId' | 'quantity' | 'thousandths'> {
   thousandths: number
-  list: Pick<ListRow, 'name' | 'putAwayAt'> & { id: number | 'first' }
+  list: Pick<ListRow, 'name' | 'putAwayAt'> & { id: number | 'first'; owner?: string }
 }
 
 export interface SearchResult {
@@ -42,19 +42,31 @@ export function searchRules({ search }: Store) {
       ])
 
       const found: Found[] = []
+      const asFound = ({ listId: _, quantity, thousandths, ...item }: ItemRow, list: Found['list']): Found => ({
+        ...item,
+        thousandths: quantityIn({ quantity, thousandths }),
+        list
+      })
+      let isCut = true
       let before: number | undefined
       for (let read = 0; read < MAX_READ; read += PART) {
         const part = await search.items(db, accountId, before, PART)
-        for (const { listId, quantity, thousandths, ...item } of part) {
-          const list = lists.get(listId)
+        for (const item of part) {
+          const list = lists.get(item.listId)
           if (!list || !hasAll(words, item)) continue
           if (found.length === MAX_FOUND) return { found, more: true }
-          found.push({ ...item, thousandths: quantityIn({ quantity, thousandths }), list })
+          found.push(asFound(item, list))
         }
-        if (part.length < PART) return { found, more: false }
+        isCut = part.length === PART
+        if (!isCut) break
         before = part.at(-1)?.id
       }
-      return { found, more: true }
+      const shared = (await search.shared(db, accountId, MAX_READ)).filter(item => hasAll(words, item))
+      const theirs = shared.map(({ list: name, owner, ...item }) =>
+        asFound(item, { id: item.listId, name, owner, putAwayAt: null })
+      )
+      const all = [...found, ...theirs]
+      return { found: all.slice(0, MAX_FOUND), more: isCut || all.length > MAX_FOUND }
     }
   }
 }

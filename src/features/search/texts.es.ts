@@ -5,10 +5,8 @@ export const search: Texts<typeof pt> = {
   'search.title': 'Buscar en las listas',
   'search.label': 'Artículo, tienda o nota',
   'search.submit': 'Buscar',
-  'search.found': { one: '{count} artículo', other: '{count} artículos' },
-  'search.none': 'Nada tiene «{query}». Pruebe con menos letras.',
-  'search.more': 'Hay más. Escriba más letras para encontrarlos.',
+  'search.none': 'Sin resultados para «{query}». Prueba con menos letras.',
+  'search.more': 'Hay más. Escribe más letras para encontrarlos.',
   'search.done': 'en la cesta',
-  'search.away': 'lista guardada',
-  'search.first': 'Mi lista'
+  'search.away': 'lista archivada'
 }

@@ -2,8 +2,7 @@ import type { FieldError } from '../../field-error.ts'
 import { invalid, type WrongField } from '../../http/api/problem.ts'
 import { MAX_BODY_BYTES } from '../../http/forms.ts'
 import { MAX_ORDERED } from '../../lists/shops/shop-order.ts'
-import { hasControl, isLonger, isVisible, MAX_TEXT, withoutUnseen } from '../../text.ts'
-import { fold } from '../../text-fold.ts'
+import { fold, hasControl, isLonger, isVisible, MAX_TEXT, withoutUnseen } from '../../text.ts'
 
 /** A name as it is kept, or what is wrong with it. */
 export function readName(given: string, isShop: boolean): { value: string; error?: FieldError } {

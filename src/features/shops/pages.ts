@@ -8,7 +8,7 @@ import { getAccount } from '../../http/members.ts'
 import { respond } from '../../http/respond.ts'
 import type { Shops } from '../../lists/shops/rules.ts'
 import { forgetPlaceForm, learnForm, moveForm, parseMove, parseShop } from '../../lists/shops/schema.ts'
-import { fold } from '../../text-fold.ts'
+import { fold } from '../../text.ts'
 
 const PAGE = '/lojas'
 const pageOf = (shop: string) => (shop === '' ? PAGE : `${PAGE}?loja=${encodeURIComponent(shop)}`)
@@ -75,7 +75,7 @@ export function shopsPage(app: FastifyInstance, { shops }: { shops: Shops }): vo
       flash: {
         kind: 'success',
         key: 'flash.placed',
-        params: { name: name || translateFor(request)('shops.anywhere'), place: place + 1 }
+        params: { name: name || translateFor(request)('list.anywhere'), place: place + 1 }
       },
       json: { order }
     })

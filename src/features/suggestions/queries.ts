@@ -1,6 +1,16 @@
-import { and, desc, eq, gte, lt, lte, not, or, type SQL, sql } from 'drizzle-orm'
-import type { Db } from '../../store/db.ts'
+import { and, desc, eq, gte, inArray, lt, lte, not, or, type SQL, sql } from 'drizzle-orm'
+import { type Db, padded } from '../../store/db.ts'
 import { remembered } from '../../store/tables.ts'
+
+const HALF_LIFE_MS = 30 * 24 * 60 * 60_000
+/** Any moment before the first purchase. Numbers last for a thousand half-lives from here: until 2108. */
+const EPOCH = Date.UTC(2026, 0, 1)
+
+/**
+ * What one purchase adds to a name's score. It doubles every 30 days, rather than all that was there being halved: sums of
+ * it keep their order for ever without being touched, and any two of them can be compared.
+ */
+export const scoreOf = (at: number): number => 2 ** ((at - EPOCH) / HALF_LIFE_MS)
 
 export type RememberedName = typeof remembered.$inferSelect
 export type ShownName = Omit<RememberedName, 'accountId'>
@@ -43,9 +53,14 @@ export const rememberedStore = {
   beginningWith: (db: Db, accountId: number, start: string, limit: number): Promise<ShownName[]> =>
     between(db, accountId, start, start + LAST, limit),
 
-  /** Those that begin with a number, the best first. */
-  withNumber: (db: Db, accountId: number, limit: number): Promise<ShownName[]> =>
-    between(db, accountId, '0', ':', limit),
+  /** Those of these folded names that are remembered. */
+  named: async (db: Db, accountId: number, names: readonly string[]): Promise<ShownName[]> =>
+    names.length === 0
+      ? []
+      : db
+          .select(shown)
+          .from(remembered)
+          .where(and(isOf(accountId), inArray(folded, padded(names)))),
 
   /** Those with a word that begins with it; those that begin with it themselves come first. */
   async withWordBeginning(db: Db, accountId: number, start: string, limit: number): Promise<ShownName[]> {
@@ -84,6 +99,17 @@ export const rememberedStore = {
       .set({ ...bought, score: sql`${score} + ${bought.score}` })
       .where(isOne(accountId, folded))
     return affectedRows > 0
+  },
+
+  /** The last time that it was bought counts no more; a name that has no other is forgotten. */
+  async takeBack(db: Db, accountId: number, name: string): Promise<void> {
+    const [known] = await db.select({ score, boughtAt }).from(remembered).where(isOne(accountId, name))
+    if (!known) return
+    const left = known.score - scoreOf(known.boughtAt)
+    // What another server counts meanwhile stays.
+    const asKnown = and(isOne(accountId, name), eq(boughtAt, known.boughtAt))
+    if (left > 0) await db.update(remembered).set({ score: left }).where(asKnown)
+    else await db.delete(remembered).where(asKnown)
   },
 
   has: async (db: Db, accountId: number, name: string): Promise<boolean> =>

@@ -1,20 +1,18 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { ItemContent } from '../../lists/item-content.ts'
-import type { ListChange } from '../../lists/listeners.ts'
-import { unitFor } from '../../lists/unit-forms.ts'
+import type { ItemContent } from '../../lists/change-detail.ts'
+import type { ListChange } from '../../lists/changes.ts'
+import { foldName } from '../../lists/known-names.ts'
+import { unitFor } from '../../lists/quantity.ts'
 import type { Store } from '../../open-store.ts'
 import type { DbSession } from '../../store/db-session.ts'
-import { fold } from '../../text-fold.ts'
-import type { ShownName } from './queries.ts'
-import { scoreOf } from './score.ts'
+import type { ChangeKind } from '../../store/tables.ts'
+import { type ShownName, scoreOf } from './queries.ts'
 
 /** Names that are remembered of one account; those with the lowest scores go. */
 export const MAX_NAMES = 10_000
 const SUGGESTED = 8
 /** With fewer characters too many words begin. */
 const WORD_LENGTH = 3
-/** A folded name's column. */
-const MAX_FOLDED = 140
 /** How often, on average, an account's names are counted after one was added. */
 const TRIM_EVERY = 100
 /** Remembering may be behind so much, as while the database is away; what comes then is not remembered. */
@@ -36,16 +34,13 @@ export interface Suggestion extends Bought {
   boughtAt: number
 }
 
-export type Suggestions = ReturnType<typeof suggestionRules>
+/** Changes that may take single items off a list: an addition does where it is another reading of a text. */
+const TAKING: readonly ChangeKind[] = ['add', 'remove', 'clear', 'undo']
 
-const cut = (text: string): string => [...text].slice(0, MAX_FOLDED).join('')
-/** The name that a spelling of it is remembered by; words are told apart by spaces alone. */
-export const foldName = (name: string): string =>
-  cut(
-    fold(name)
-      .replace(/[\p{Cc}\s\p{Pd}/()"'«»<>]+/gu, ' ')
-      .trim()
-  )
+/** What happened to an item. Of what is deleted and was not bought, its last addition counts no more. */
+type Why = 'added' | 'bought' | 'deleted'
+
+export type Suggestions = ReturnType<typeof suggestionRules>
 
 export const isSameName = (a: string, b: string): boolean => foldName(a) === foldName(b)
 
@@ -62,20 +57,19 @@ const asBought = ({ type, shop, unit, thousandths }: ItemContent): Bought => ({ 
 
 /** @param report is told why something could not be remembered; nobody waits for that */
 export function suggestionRules({ remembered, beginJob }: Store, report: (error: unknown) => void) {
-  const queue: [accountId: number, bought: Bought, at: number, mayBeNew: boolean][] = []
+  const queue: [accountId: number, bought: Bought, at: number, why: Why][] = []
   let running = Promise.resolve()
 
-  const rememberNow = async (
-    accountId: number,
-    { name, shop, unit, thousandths }: Bought,
-    at: number,
-    mayBeNew: boolean
-  ) => {
+  const rememberNow = async (accountId: number, { name, shop, unit, thousandths }: Bought, at: number, why: Why) => {
     const folded = foldName(name)
     if (folded === '') return
     const db = beginJob('remembering', LIMIT_MS)
+    if (why === 'deleted') {
+      await db.repeatable(() => remembered.takeBack(db, accountId, folded))
+      return
+    }
     const row = { accountId, folded, name, shop, unit, thousandths, score: scoreOf(at), boughtAt: at }
-    if (!mayBeNew) {
+    if (why === 'bought') {
       await db.repeatable(() => remembered.addTo(db, row))
       return
     }
@@ -104,9 +98,10 @@ export function suggestionRules({ remembered, beginJob }: Store, report: (error:
     }
   }
 
-  const put = (accountId: number, bought: readonly Bought[], at: number, mayBeNew: boolean): void => {
+  const put = (accountId: number, bought: readonly Bought[], at: number, why: Why): void => {
+    if (bought.length === 0) return
     const isIdle = queue.length === 0
-    for (const one of bought.slice(0, MAX_WAITING - queue.length)) queue.push([accountId, one, at, mayBeNew])
+    for (const one of bought.slice(0, MAX_WAITING - queue.length)) queue.push([accountId, one, at, why])
     if (isIdle) running = run()
   }
 
@@ -124,20 +119,31 @@ export function suggestionRules({ remembered, beginJob }: Store, report: (error:
     },
 
     /** What was put on a list. Returns at once: it is remembered afterwards, one after the other, or not at all. */
-    remember: (accountId: number, added: readonly Bought[], at = Date.now()): void => put(accountId, added, at, true),
+    remember: (accountId: number, added: readonly Bought[], at = Date.now()): void =>
+      put(accountId, added, at, 'added'),
 
     /** What was ticked off there, and is cleared: it counts once more, unless it was forgotten meanwhile. Returns at once. */
-    bought: (accountId: number, ticked: readonly Bought[], at = Date.now()): void => put(accountId, ticked, at, false),
+    bought: (accountId: number, ticked: readonly Bought[], at = Date.now()): void =>
+      put(accountId, ticked, at, 'bought'),
 
     /** Learns from a change of a list what the account buys. Returns at once. */
     listen({ actorId, kind, detail, added }: ListChange): void {
-      const now = Date.now()
-      if (added.length > 0) put(actorId, added.map(asBought), now, true)
-      if (kind !== 'remove' && kind !== 'clear') return
+      const tell = (items: readonly (Partial<ItemContent> | null)[], why: Why) =>
+        put(actorId, (items as ItemContent[]).map(asBought), Date.now(), why)
+      tell(added, 'added')
+      // What is moved, or deleted with its list, is still wanted.
+      if (!TAKING.includes(kind) || detail.pair) return
+      const gone = detail.items.flatMap(({ before, after }) => (after === null ? [before] : []))
+      const [ticked, open] = [gone.filter(item => item?.doneAt), gone.filter(item => !item?.doneAt)]
       // What leaves a list ticked off was bought. Counted at each tick, it would cost each tick another write.
-      const bought = detail.items.filter(({ before, after }) => after === null && Boolean(before?.doneAt))
-      const contents = bought.map(({ before }) => before as ItemContent)
-      if (contents.length > 0) put(actorId, contents.map(asBought), now, false)
+      if (kind !== 'undo') tell(ticked, 'bought')
+      tell(open, 'deleted')
+      if (kind !== 'undo') return
+      const back = detail.items.flatMap(({ before, after }) => (before === null ? [after] : []))
+      tell(
+        back.filter(item => !item?.doneAt),
+        'added'
+      )
     },
 
     /** Resolves when nothing is left to be remembered. */

@@ -2,15 +2,22 @@ import type { Texts } from '../../i18n/catalogue.ts'
 import type { suggestions as pt } from './texts.pt.ts'
 
 export const suggestions: Texts<typeof pt> = {
-  'suggestions.title': 'What you usually buy',
-  'suggestions.lead': 'These names are for suggesting what to add to your list. Nobody else sees them.',
-  'suggestions.find': 'Find',
-  'suggestions.names': 'Remembered names',
-  'suggestions.add': 'Add',
-  'suggestions.forget': 'Forget',
+  'suggestions.title': 'Your regulars',
+  'suggestions.lead': 'Suggestions from what you’ve bought. Nobody else sees them.',
+  'suggestions.names': 'Suggestions',
   'suggestions.empty': 'Nothing yet. What you add to the list appears here.',
   'suggestions.none': 'Nothing that you usually buy begins like this.',
-  'suggestions.more': 'There are more names: write above how the one that you want begins.',
-  'flash.forgotten': '“{name}” is forgotten.',
-  'flash.notForgotten': 'That name was not remembered any more, or was bought again meanwhile.'
+  'flash.forgotten': '“{name}” won’t be suggested again.',
+  'usual.to': 'For the list “{list}”',
+  'usual.there': 'already on the list',
+  'usual.add': 'Add selected',
+  'usual.js.one': 'Add 1 item',
+  'usual.js.many': 'Add {count} items',
+  'usual.forget': 'Stop suggesting the selected',
+  'flash.usualThere': 'All of it was already on the list.',
+  'flash.forgottenMany': {
+    one: '{count} item won’t be suggested again.',
+    other: '{count} items won’t be suggested again.'
+  },
+  'flash.notForgotten': 'It was no longer suggested, or was bought again meanwhile.'
 }

@@ -2,15 +2,19 @@ import type { Texts } from '../../i18n/catalogue.ts'
 import type { suggestions as pt } from './texts.pt.ts'
 
 export const suggestions: Texts<typeof pt> = {
-  'suggestions.title': 'Lo que suele comprar',
-  'suggestions.lead': 'Estos nombres sirven para sugerirle qué añadir a la lista. Nadie más los ve.',
-  'suggestions.find': 'Buscar',
-  'suggestions.names': 'Nombres recordados',
-  'suggestions.add': 'Añadir',
-  'suggestions.forget': 'Olvidar',
-  'suggestions.empty': 'Todavía nada. Lo que añada a la lista aparecerá aquí.',
-  'suggestions.none': 'Nada de lo que suele comprar empieza así.',
-  'suggestions.more': 'Hay más nombres: escriba arriba cómo empieza el que busca.',
-  'flash.forgotten': '«{name}» se ha olvidado.',
-  'flash.notForgotten': 'Ese nombre ya no se recordaba, o se ha vuelto a comprar entretanto.'
+  'suggestions.title': 'Lo de siempre',
+  'suggestions.lead': 'Sugerencias de lo que has comprado. Nadie más las ve.',
+  'suggestions.names': 'Sugerencias',
+  'suggestions.empty': 'Todavía nada. Lo que añadas a la lista aparecerá aquí.',
+  'suggestions.none': 'Nada de lo que sueles comprar empieza así.',
+  'flash.forgotten': '«{name}» ya no se sugerirá.',
+  'usual.to': 'Para la lista «{list}»',
+  'usual.there': 'ya está en la lista',
+  'usual.add': 'Añadir lo marcado',
+  'usual.js.one': 'Añadir 1 artículo',
+  'usual.js.many': 'Añadir {count} artículos',
+  'usual.forget': 'No volver a sugerir lo marcado',
+  'flash.usualThere': 'Ya estaba todo en la lista.',
+  'flash.forgottenMany': { one: '{count} artículo ya no se sugerirá.', other: '{count} artículos ya no se sugerirán.' },
+  'flash.notForgotten': 'Ya no se sugería, o se ha vuelto a comprar entretanto.'
 }

@@ -7,7 +7,7 @@ import { getCaller } from '../../http/api/bearer.ts'
 const accountSchema = Type.Object(
   {
     name: Type.String({ description: 'What the account’s owner is called.' }),
-    email: Type.String({ description: 'The account’s e-mail.' }),
+    email: Type.String({ description: 'The account’s email.' }),
     scope: Type.String({ enum: [...scopes], description: 'What the token may do.' })
   },
   {

@@ -1,38 +1,34 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { Accounts } from '../../accounts/accounts.ts'
-import { MAX_TOKENS, type Tokens } from '../../accounts/tokens/rules.ts'
+import type { Tokens } from '../../accounts/tokens/rules.ts'
 import { isScope, revokeForm, scopes, TERMS, tokenForm } from '../../accounts/tokens/schema.ts'
 import { typed } from '../../fields.ts'
+import { refuseForm } from '../../http/actions.ts'
 import { fieldsOf } from '../../http/forms.ts'
-import { languageOf, translateFor } from '../../http/language.ts'
 import { getAccount } from '../../http/members.ts'
+import { refusePassword } from '../../http/refused-attempts.ts'
 import { nothingWrong, respond, type Wrong } from '../../http/respond.ts'
 import { logSecurity } from '../../http/security-log.ts'
-import { formatDuration } from '../../i18n/index.ts'
 import { newKey } from '../../keys.ts'
 
 const PAGE = '/conta/tokens'
 
-/** What views/tokens-section.njk shows, also on the account's page. */
-export async function tokenSection(
-  { tokens }: { tokens: Tokens },
-  request: FastifyRequest,
-  form: Record<string, string> = {},
-  wrong: Wrong = nothingWrong
-) {
-  return {
-    rows: await tokens.list(request.db, getAccount(request).id),
-    fields: tokenForm.fields,
-    scopes,
-    terms: TERMS,
-    form: { name: '', scope: 'read', days: '365', ...form, operation: form.operation || newKey() },
-    ...wrong
-  }
-}
-
 export function tokensPage(app: FastifyInstance, { tokens, accounts }: { tokens: Tokens; accounts: Accounts }): void {
-  const show = async (request: FastifyRequest, reply: FastifyReply, form?: Record<string, string>, wrong?: Wrong) =>
-    reply.page('tokens', { tokens: await tokenSection({ tokens }, request, form, wrong) })
+  const show = async (
+    request: FastifyRequest,
+    reply: FastifyReply,
+    form: Record<string, string> = {},
+    wrong: Wrong = nothingWrong
+  ) =>
+    reply.page('tokens', {
+      rows: await tokens.list(request.db, getAccount(request).id),
+      lacksPassword: !(await accounts.hasPassword(request.db, getAccount(request).id)),
+      fields: tokenForm.fields,
+      scopes,
+      terms: TERMS,
+      form: { name: '', scope: 'read', days: '365', ...form, operation: form.operation || newKey() },
+      ...wrong
+    })
 
   const list = async (request: FastifyRequest) => {
     const rows = await tokens.list(request.db, getAccount(request).id)
@@ -48,42 +44,20 @@ export function tokensPage(app: FastifyInstance, { tokens, accounts }: { tokens:
     const { db } = request
     const account = getAccount(request)
     const form = { ...tokenForm.typed(fields), operation: typed(fields, 'operation') }
-    const refused = (status: number, error: string) => ({
-      status,
-      error,
-      page: (wrong: Wrong) => show(request, reply, form, wrong)
-    })
+    const page = (wrong: Wrong) => show(request, reply, form, wrong)
 
     const checked = tokenForm.check(fields)
-    if (!checked.ok) return respond(request, reply, { ...refused(400, 'invalid'), errors: checked.errors })
+    if (!checked.ok) return respond(request, reply, { status: 400, error: 'invalid', errors: checked.errors, page })
     const { current, name, scope, days } = checked.value
     if (!isScope(scope)) throw new Error('a scope was not checked')
     const confirmed = await accounts.confirm(db, account.id, current)
-    if (confirmed === 'wrong') {
-      logSecurity(request, 'password.wrong')
-      const errors = { password: { key: 'field.passwordWrong' } } as const
-      return respond(request, reply, { ...refused(400, 'account'), errors })
-    }
-    if (confirmed !== 'right') {
-      const { waitSeconds } = confirmed
-      logSecurity(request, 'password.throttled', { waitSeconds })
-      const message = translateFor(request)('login.throttled', {
-        wait: formatDuration(languageOf(request), waitSeconds)
-      })
-      return respond(request, reply, { ...refused(429, 'account'), retryAfterSeconds: waitSeconds, message })
-    }
+    if (confirmed !== 'right') return refusePassword(request, reply, confirmed, { error: 'account', page })
 
     const made = await tokens.make(db, account.id, { name, scope, days }, form.operation || undefined)
-    if (made === 'full') {
-      const message = translateFor(request)('tokens.full', { max: MAX_TOKENS })
-      return respond(request, reply, { ...refused(409, 'tokens_full'), message })
-    }
+    if (made === 'full') return refuseForm(request, reply, 'tooManyTokens', { page })
     if (made === 'used') {
       form.operation = ''
-      return respond(request, reply, {
-        ...refused(409, 'operation_reused'),
-        message: translateFor(request)('tokens.again')
-      })
+      return refuseForm(request, reply, 'reused', { page, key: 'tokens.again' })
     }
     logSecurity(request, 'token.made', { token: made.id, scope })
     // The only page that shows it: no redirect, which would have to carry it along.
@@ -99,7 +73,7 @@ export function tokensPage(app: FastifyInstance, { tokens, accounts }: { tokens:
     const revoked = await tokens.revoke(request.db, getAccount(request).id, id)
     if (revoked) logSecurity(request, 'token.revoked', { token: id })
     return respond(request, reply, {
-      goTo: '/conta',
+      goTo: PAGE,
       flash: revoked ? { kind: 'success', key: 'flash.tokenRevoked' } : { kind: 'info', key: 'flash.tokenGone' },
       json: { revoked }
     })

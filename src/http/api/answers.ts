@@ -35,7 +35,10 @@ const ABOUT: Record<number, { description: string; headers?: Record<string, obje
     description: 'It is not as If-Match says. Nothing was done; `current` is how it is now.',
     headers: ETAG
   },
-  413: { description: 'The body is too large: it may have 64 KiB, a picture 32 MB and 50 million pixels.' },
+  413: {
+    description:
+      'The body is too large: it may have 64 KiB, a file with lists 5 MB, a picture 32 MB and 50 million pixels.'
+  },
   415: {
     description:
       'The Content-Type is none that is taken here, or what is sent as a picture is none that can be kept (`not_a_picture`).'
@@ -69,8 +72,8 @@ interface Good {
   description: string
   /** Of its body; none where there is no body. */
   body?: TSchema
-  /** Of the body; by default JSON. */
-  type?: string
+  /** Of the body, or those that it may have; by default JSON. */
+  type?: string | readonly string[]
   hasEtag?: boolean
   headers?: Record<string, object>
 }
@@ -98,7 +101,7 @@ export function answers(good: Good | readonly Good[], ...others: readonly number
     all[status] = {
       description,
       headers: { ...LIMIT_HEADERS, ...(isWrite ? REPLAYED : {}), ...(hasEtag ? ETAG : {}), ...headers },
-      ...(body ? { content: { [type]: { schema: body } } } : { type: 'null' })
+      ...(body ? { content: Object.fromEntries([type].flat().map(one => [one, { schema: body }])) } : { type: 'null' })
     }
   }
   for (const status of [...new Set([...OF_ALL, ...others])].sort((a, b) => a - b)) {

@@ -35,8 +35,10 @@ export async function document(scope: FastifyInstance): Promise<() => object> {
         { name: 'account', description: 'Whom a token acts for.' },
         { name: 'lists', description: 'Lists of the account.' },
         { name: 'items', description: 'Items of a list.' },
+        { name: 'files', description: 'Lists as files: taken along, and brought back.' },
         { name: 'pictures', description: 'Pictures of items.' },
         { name: 'shops', description: 'In which order the account goes to shops, and through them.' },
+        { name: 'members', description: 'Who uses a list, and invitations to it.' },
         { name: 'changes', description: 'What happened to a list, and taking it back.' },
         { name: 'suggestions', description: 'What the account buys.' }
       ],

@@ -1,6 +1,6 @@
 import Type, { type Static } from 'typebox'
+import type { ListId } from '../../lists/access.ts'
 import { hashesIn, MAX_OF_ITEM } from '../../lists/pictures/hashes.ts'
-import type { ListId } from '../../lists/rows.ts'
 import { ref } from './answers.ts'
 import { API } from './scope.ts'
 
@@ -24,7 +24,7 @@ const pictureSchema = Type.Object(fields, {
   description: 'A picture of an item.',
   examples: [EXAMPLE]
 })
-export type PictureJson = Static<typeof pictureSchema>
+type PictureJson = Static<typeof pictureSchema>
 
 /** As a field of what has pictures. */
 export const picturesField = Type.Array(Type.Unsafe<PictureJson>(ref('Picture')), {

@@ -14,7 +14,7 @@ const LAST_MS = 500
 /** The folders of servers that were seen of late. */
 export const liveFolders = ({ pictures }: Store, db: DbSession, now = Date.now()) => pictures.folders(db, now - LIVE_MS)
 
-export interface FolderWatch {
+interface FolderWatch {
   stop(): Promise<void>
 }
 
@@ -39,11 +39,11 @@ export async function watchFolder({ store, files, lifecycle, report }: Options):
   let isKnown = false
   let unseen: string[] = []
 
-  const look = async (): Promise<void> => {
+  const check = async (): Promise<void> => {
     const now = Date.now()
     await files.mark(id, [], !isKnown)
     const db = store.beginJob('looking for files', LOOK_MS)
-    await db.repeatable(() => store.pictures.beat(db, { id, name, unseen: listed(unseen), seenAt: now }))
+    await db.repeatable(() => store.pictures.heartbeat(db, { id, name, unseen: listed(unseen), seenAt: now }))
     const others = (await liveFolders(store, db, now)).filter(other => other.id !== id)
     let missing = await files.mark(
       id,
@@ -58,12 +58,12 @@ export async function watchFolder({ store, files, lifecycle, report }: Options):
     const was = unseen
     unseen = others.filter(other => missing.includes(other.id)).map(other => other.name)
     if (listed(was) !== listed(unseen)) {
-      await db.repeatable(() => store.pictures.beat(db, { id, name, unseen: listed(unseen), seenAt: now }))
+      await db.repeatable(() => store.pictures.heartbeat(db, { id, name, unseen: listed(unseen), seenAt: now }))
     }
   }
 
   try {
-    await look()
+    await check()
     isKnown = true
   } catch (error) {
     if (error instanceof FilesError && error.code !== undefined && WRONG.has(error.code)) {
@@ -89,7 +89,7 @@ export async function watchFolder({ store, files, lifecycle, report }: Options):
   const plan = () => {
     timer = setTimeout(
       () => {
-        underWay = look()
+        underWay = check()
           .then(() => {
             // One that started while its folder was away was not looked at: better no pictures than some that only it has.
             if (!isKnown) files.foreign(unseen.length > 0)

@@ -1,28 +1,36 @@
-import { and, asc, count, eq, gt, gte, inArray, like, or } from 'drizzle-orm'
+import { and, asc, count, eq, getTableColumns, gt, gte, inArray, like, or } from 'drizzle-orm'
 import { type Db, padded } from '../../store/db.ts'
 import { accounts, changes, fileFolders, items, lists, pictures } from '../../store/tables.ts'
-import { isList, type ListRef } from '../conditions.ts'
+import { isList, type ListRef } from '../access.ts'
+import type { Item } from '../rows.ts'
+import { hashesIn } from './hashes.ts'
 
-export type PictureRow = typeof pictures.$inferSelect
-export type FolderRow = typeof fileFolders.$inferSelect
-export type CheckedPicture = Pick<PictureRow, 'accountId' | 'hash' | 'unnamedSince'>
+type PictureRow = typeof pictures.$inferSelect
+type FolderRow = typeof fileFolders.$inferSelect
+type CheckedPicture = Pick<PictureRow, 'accountId' | 'hash' | 'unnamedSince'>
 
 const files = { hash: pictures.hash, smallHash: pictures.smallHash }
 
 const isOne = (accountId: number, hash: string) => and(eq(pictures.accountId, accountId), eq(pictures.hash, hash))
 
-export type PictureStore = typeof pictureStore
-
 /** `pictures`, and in which folders servers keep their files. */
 export const pictureStore = {
   /** The files of a picture, for whoever may see a list: they are of its owner, and nobody else sees them. */
-  async ofList(db: Db, where: ListRef, hash: string): Promise<Pick<PictureRow, 'hash' | 'smallHash'> | undefined> {
-    const owner = db.select({ id: lists.ownerId }).from(lists).where(isList(where))
+  async ofList(db: Db, list: ListRef, hash: string): Promise<Pick<PictureRow, 'hash' | 'smallHash'> | undefined> {
+    const owner = db.select({ id: lists.ownerId }).from(lists).where(isList(list))
     const [found] = await db
       .select(files)
       .from(pictures)
       .where(and(eq(pictures.hash, hash), eq(pictures.accountId, owner)))
     return found
+  },
+
+  /** Those of these that an account has. */
+  some: async (db: Db, accountId: number, hashes: readonly string[]): Promise<Omit<PictureRow, 'unnamedSince'>[]> => {
+    if (hashes.length === 0) return []
+    const { unnamedSince: _, ...columns } = getTableColumns(pictures)
+    const isOneOf = and(eq(pictures.accountId, accountId), inArray(pictures.hash, padded(hashes)))
+    return db.select(columns).from(pictures).where(isOneOf)
   },
 
   /** How many an account has, which stays so until the transaction ends. */
@@ -97,7 +105,7 @@ export const pictureStore = {
   },
 
   /** Keeps the row of a server's folder fresh. */
-  async beat(db: Db, row: FolderRow): Promise<void> {
+  async heartbeat(db: Db, row: FolderRow): Promise<void> {
     const { id, unseen, seenAt } = row
     const { affectedRows } = await db.update(fileFolders).set({ unseen, seenAt }).where(eq(fileFolders.id, id))
     if (affectedRows === 0) await db.insertNew(fileFolders, row)
@@ -115,4 +123,16 @@ export const pictureStore = {
   async removeFolder(db: Db, id: string): Promise<void> {
     await db.delete(fileFolders).where(eq(fileFolders.id, id))
   }
+}
+
+/** Gives another account the pictures of these items, as they come onto a list of it. */
+export async function handOnPictures(
+  tx: Db,
+  items: Iterable<Pick<Item, 'pictures'>>,
+  { from, to }: { from: number; to: number }
+): Promise<void> {
+  if (from === to) return
+  const hashes = new Set(Array.from(items).flatMap(item => hashesIn(item.pictures)))
+  for (const row of await pictureStore.some(tx, from, [...hashes]))
+    await pictureStore.add(tx, { ...row, accountId: to })
 }

@@ -5,10 +5,22 @@ import type { Store } from '../../open-store.ts'
 import type { Db, DbSession } from '../../store/db-session.ts'
 import { CalledOff } from '../../store/failures.ts'
 import type { ListAccess } from '../access.ts'
-import type { Asked, Made, Outcome } from '../changes.ts'
-import type { NotThere, Stale } from '../one-item.ts'
-import { askedBy, type Done, idIn, isStale, type Refused, resultOf, type Seen, versionsOf } from '../outcomes.ts'
-import { contentOf, type Item, type ItemRef, listRows, type OpenList } from '../rows.ts'
+import { idIn } from '../change-detail.ts'
+import {
+  type Asked,
+  askedBy,
+  type Done,
+  isStale,
+  type Made,
+  type Outcome,
+  type Refused,
+  resultOf,
+  type Seen,
+  versionsOf
+} from '../changes.ts'
+import type { ItemRef } from '../ids.ts'
+import { itemChanger, type NotThere, type Stale } from '../one-item.ts'
+import { contentOf, type Item, listRows, type OpenList } from '../rows.ts'
 import { hashesIn, isHash, joined, MAX_OF_ACCOUNT, MAX_OF_ITEM } from './hashes.ts'
 
 /** The deadline for the database, which begins when the files are written. */
@@ -17,7 +29,7 @@ const WRITE_MS = 8000
 const PART = 100
 
 /** `notTaken`: what was sent is none, and why. `tooManyPictures`: the item has three. `accountFull`: the account has too many. */
-export type NotAdded =
+type NotAdded =
   | NotThere
   | Stale
   | { status: 'notTaken'; why: NotTaken }
@@ -35,19 +47,18 @@ interface AddedPicture {
 export type Pictures = ReturnType<typeof pictureRules>
 
 export function pictureRules({ changes, items, pictures }: Store, files: Files) {
+  const toOne = itemChanger({ changes })
+
   /** Changes the pictures of an item to those that `next` returns. Undefined leaves them as they are. */
   const change = <R extends { status: string } = never>(
     db: DbSession,
     asked: Asked,
-    where: ListAccess,
+    list: ListAccess,
     ref: ItemRef,
     seen: Seen,
     next: (tx: Db, list: OpenList, had: string[]) => Promise<string[] | undefined>
   ) =>
-    changes.decide<R | NotThere | Stale>(db, asked, where, async (tx, open) => {
-      const item = (await listRows.find(tx, open, [ref])).get(ref)
-      if (!item) throw new CalledOff<NotThere>({ status: 'notThere' })
-      if (isStale(seen, item.version)) throw new CalledOff<Stale>({ status: 'stale', item })
+    toOne<R>(db, asked, list, ref, seen, async (tx, open, item) => {
       const { id } = item
       const hashes = await next(tx, open, hashesIn(item.pictures))
       if (!hashes) return { kind: 'picture', detail: { items: [{ id, before: {}, after: {} }] } }
@@ -69,20 +80,20 @@ export function pictureRules({ changes, items, pictures }: Store, files: Files) 
      */
     async add(
       db: DbSession,
-      where: ListAccess,
+      list: ListAccess,
       ref: ItemRef,
       sent: Uint8Array,
       key?: string,
       seen: Seen = {}
     ): Promise<Done<AddedPicture> | Refused | NotAdded> {
-      const askedFor = (of: string) => askedBy(where.actorId, key, 'picture', where.id, ref, of, ...versionsOf(seen))
+      const askedFor = (of: string) => askedBy(list.actorId, key, 'picture', list.id, ref, of, ...versionsOf(seen))
       const before =
         key === undefined ? undefined : await changes.earlier(db, askedFor(''), () => askedFor(hashOf(sent)).digest)
       if (before?.status === 'reused') return before
       const known = before && addedIn(before)
       if (before && known) return resultOf(before as Outcome, () => known)
       if (!before) {
-        const item = await items.find(db, where, ref)
+        const item = await items.find(db, list, ref)
         if (!item) return { status: 'notThere' }
         if (isStale(seen, item.version)) return { status: 'stale', item }
       }
@@ -91,7 +102,7 @@ export function pictureRules({ changes, items, pictures }: Store, files: Files) 
       const { picture, small, width, height, of } = scaled
       const [hash, smallHash] = (await files.keep([picture, small])) as [string, string]
       const asked = askedFor(of)
-      const outcome = await change<NotAdded>(db.next(WRITE_MS), asked, where, ref, seen, async (tx, list, had) => {
+      const outcome = await change<NotAdded>(db.next(WRITE_MS), asked, list, ref, seen, async (tx, list, had) => {
         if (had.includes(hash)) return undefined
         if (had.length >= MAX_OF_ITEM) throw new CalledOff<NotAdded>({ status: 'tooManyPictures' })
         const { ownerId } = list
@@ -113,14 +124,14 @@ export function pictureRules({ changes, items, pictures }: Store, files: Files) 
      */
     async remove(
       db: DbSession,
-      where: ListAccess,
+      list: ListAccess,
       ref: ItemRef,
       hash: string,
       key?: string,
       { strict = false, ...seen }: Seen & { strict?: boolean } = {}
     ): Promise<Done<{ found: boolean }> | Refused | NotThere | Stale> {
-      const asked = askedBy(where.actorId, key, 'no picture', where.id, ref, hash, ...versionsOf(seen))
-      const outcome = await change(db, asked, where, ref, seen, async (_tx, _list, had) => {
+      const asked = askedBy(list.actorId, key, 'no picture', list.id, ref, hash, ...versionsOf(seen))
+      const outcome = await change(db, asked, list, ref, seen, async (_tx, _list, had) => {
         if (had.includes(hash)) return had.filter(other => other !== hash)
         if (strict) throw new CalledOff<NotThere>({ status: 'notThere' })
         return undefined
@@ -129,9 +140,9 @@ export function pictureRules({ changes, items, pictures }: Store, files: Files) 
     },
 
     /** The name of a picture's file, large or small, for whoever may see the list; undefined for all others. */
-    async fileOf(db: DbSession, where: ListAccess, hash: unknown, isSmall: boolean): Promise<string | undefined> {
+    async fileOf(db: DbSession, list: ListAccess, hash: unknown, isSmall: boolean): Promise<string | undefined> {
       if (!isHash(hash)) return undefined
-      const found = await pictures.ofList(db, where, hash)
+      const found = await pictures.ofList(db, list, hash)
       return found && (isSmall ? found.smallHash : found.hash)
     },
 

@@ -14,7 +14,7 @@ const FILES_OF_PART = 1000
 /** Files that are looked for in the database, and set aside, at a time. */
 const AT_ONCE = 64
 
-export interface SweepOptions {
+interface SweepOptions {
   now?: number
   keepFilesMs?: number
   /** All of it, not only what a round looks at. */
@@ -34,7 +34,7 @@ async function forget(
   { beginJob, pictures }: Store,
   { now = Date.now(), whole = false }: SweepOptions
 ): Promise<number> {
-  let gone = 0
+  let removed = 0
   let place = whole ? '' : randomBytes(32).toString('hex')
   while (true) {
     const rows = await pictures.after(beginJob('sweeping pictures'), place, ROWS)
@@ -48,21 +48,21 @@ async function forget(
         // Put back and taken away again since: then it counts from there.
         if (await pictures.isNamedByChange(db, accountId, hash, now - KEEP_UNNAMED_MS)) {
           await db.repeatable(() => pictures.setUnnamed(db, row, now))
-        } else gone += await db.repeatable(() => pictures.remove(db, row))
+        } else removed += await db.repeatable(() => pictures.remove(db, row))
       }
     }
-    if (!whole || rows.length < ROWS) return gone
+    if (!whole || rows.length < ROWS) return removed
     place = rows.at(-1)?.hash ?? ''
   }
 }
 
 async function takeAway(store: Store, files: Files, options: SweepOptions): Promise<number> {
   const { keepFilesMs = KEEP_FILES_MS, whole = false } = options
-  let gone = 0
+  let removed = 0
   const parts = whole ? 256 : PARTS
   const first = whole ? 0 : randomInt(256)
   for (let n = 0; n < parts; n++) {
-    const { hashes } = await files.old((first + n) % 256, keepFilesMs, FILES_OF_PART)
+    const hashes = await files.old((first + n) % 256, keepFilesMs, FILES_OF_PART)
     for (let start = 0; start < hashes.length; start += AT_ONCE) {
       const some = hashes.slice(start, start + AT_ONCE)
       const named = await namedOf(store, some)
@@ -76,10 +76,10 @@ async function takeAway(store: Store, files: Files, options: SweepOptions): Prom
         aside.filter(hash => !late.has(hash)),
         [...late]
       )
-      gone += aside.length - late.size
+      removed += aside.length - late.size
     }
   }
-  return gone
+  return removed
 }
 
 async function namedOf({ beginJob, pictures }: Store, hashes: string[]): Promise<Set<string>> {

@@ -1,7 +1,19 @@
-import { isVisible } from '../../text.ts'
-import { fold } from '../../text-fold.ts'
+import { fold, isVisible } from '../../text.ts'
 import { knownUnit, MAX_QUANTITY, NUMBER, ONE, readUnit, thousandthsInLine, thousandthsOf } from '../quantity.ts'
-import { containers, containersOf, dozens, measures, notCounted, numberWords, ofWords, prepositions } from './words.ts'
+import {
+  andWords,
+  containers,
+  containersOf,
+  inPairs,
+  measures,
+  multiples,
+  notCounted,
+  notCountedInWords,
+  numberedNames,
+  numberWords,
+  ofWords,
+  prepositions
+} from './words.ts'
 
 /** How much of what: each reader finds a quantity and its unit in another place of a text, the rest is the name. */
 
@@ -9,7 +21,7 @@ export interface Amount {
   thousandths: number
   unit: string
 }
-export type Named = Amount & { name: string }
+type Named = Amount & { name: string }
 
 const times = {
   before: new RegExp(`^(${NUMBER}) ?(?:[xX] |× ?)(.+)$`, 'u'),
@@ -114,14 +126,48 @@ function inWords(text: string): Named | undefined {
   const unit = word.length >= 4 && (isNumbered || knownUnit(word)) ? knownUnit(word) : undefined
   const thousandths = isNumbered ? (inLetters ?? thousandthsInLine(digits, unit)) : ONE
   if (thousandths === undefined) return undefined
-  if (dozens.has(word)) {
+  const multiple = multiples.get(word)
+  if (multiple !== undefined && !inPairs.has(fold(rest[1] ?? ''))) {
     const named = withRest(rest, { thousandths, unit: '' }, word !== 'dozen' && !/^\d/.test(text))
-    return named && { ...named, thousandths: named.thousandths * 12 }
+    return named && { ...named, thousandths: named.thousandths * multiple }
   }
   if (isNumbered && (containers.has(word) || containersOf.has(word))) {
     return withRest(rest, { thousandths, unit: words[place] ?? '' }, true)
   }
   return unit === undefined ? undefined : withRest(rest, { thousandths, unit }, true)
+}
+
+const quarters = /^(um|una?|a|tr[eê]s|three) (?:quartos?|cuartos?|quarters?) (?:de |of an? |of )?(\p{L}+ .+)$/iu
+
+/** `um quarto de quilo de fiambre`, `a quarter of a pound of ham`; `um quarto de frango` is a name. */
+function withQuarters(text: string): Named | undefined {
+  const [, number = '', rest = ''] = quarters.exec(text) ?? []
+  return rest === '' ? undefined : withUnitBefore(`${/^t/i.test(number) ? '0,75' : '0,25'} ${rest}`)
+}
+
+/** `dois pães`, `two lemons`; `Dos Equis` and `quatro queijos` are names. */
+function withCountInWords(text: string): Named | undefined {
+  const [, first = '', name = '', second = ''] = /^(\p{L}+) ((\p{Ll}[\p{L}\p{M}'’]+).*)$/u.exec(text) ?? []
+  const thousandths = numberWords[fold(first)] ?? 0
+  const word = fold(second)
+  const isOther = [notCounted, notCountedInWords, andWords, containers, containersOf, prepositions].some(it =>
+    it.has(word)
+  )
+  if (thousandths <= ONE || isOther || measures.includes(word) || knownUnit(word) !== undefined) return undefined
+  return { name, thousandths, unit: '' }
+}
+
+/** A higher number behind a name is more likely a part of it: `farinha 55`, `protetor 50`. */
+const MAX_AFTER = 24
+
+/** `leite 2`; not `omega 3`, nor `iPhone 15`. */
+function withCountAfter(text: string): Named | undefined {
+  const [, name = '', number = ''] = /^(.+) ([1-9]\d?)$/.exec(text) ?? []
+  if (name === '' || Number(number) > MAX_AFTER || /[\d:;=,/+*×()@]|\p{Ll}\p{Lu}/u.test(name) || endsOpen(name))
+    return undefined
+  const words = fold(name).split(' ')
+  if (words.some(word => numberedNames.has(word)) || notCounted.has(words[words.length - 1] ?? '')) return undefined
+  return { name, thousandths: Number(number) * ONE, unit: '' }
 }
 
 /** `3 leite`, `½ melancia`. */
@@ -186,9 +232,12 @@ function withMark(text: string): Named | undefined {
 
 /** Each with what stands in the text for a quoted name. The first that is certain is right. */
 type Reader = (text: string, quoted: string) => Named | undefined
-const before: readonly Reader[] = [withBrackets, withTimesBefore, inWords, withUnitBefore, withCount]
+const before: readonly Reader[] = [
+  ...[withBrackets, withTimesBefore, withQuarters, inWords],
+  ...[withUnitBefore, withCount, withCountInWords]
+]
 const after: readonly Reader[] = [withTimesAfter, withUnitAfter]
-const readers = [...before, withMark, ...after]
+const readers = [...before, withMark, ...after, withCountAfter]
 /** For what stands beside a mark: with marks in it, too, each would be read three times for each of the others. */
 const unmarkedReaders = [...before, ...after]
 
@@ -207,7 +256,7 @@ function readBy(readers: readonly Reader[], text: string, quoted: string): Named
 
 /** A text that begins with an amount for certain. */
 export const beginsWithAmount = (text: string): boolean =>
-  [withTimesBefore, inWords, withUnitBefore].some(reader => reader(text) !== undefined)
+  [withTimesBefore, withQuarters, inWords, withUnitBefore].some(reader => reader(text) !== undefined)
 
 /** What else a text may say, if that is what something is called: `19 Crimes`, `2 19 Crimes`, `19 Crimes x2`. */
 export function readingsOf(text: string): Named[] {
@@ -218,6 +267,18 @@ export function readingsOf(text: string): Named[] {
   ])
   const others = parts.map(({ amount, name }) => ({ read: readAlone(amount.join(' ')), name: name.join(' ') }))
   return [{ read: { thousandths: ONE, unit: '' }, name: text }, ...others].flatMap(({ read, name }) =>
-    read && /^\d.*\p{L}/u.test(name) ? { ...read, name: name.replace(marksAround, '') } : []
+    read && (/^\d.*\p{L}/u.test(name) || (name === text && endsWithNumber.test(name)))
+      ? { ...read, name: name.replace(marksAround, '') }
+      : []
   )
 }
+
+const endsWithNumber = /^\D+ \d+$/
+
+/**
+ * What a text says where something is called so: `19 Crimes`, `Ronda 2`. It is two of the latter where `Ronda` is known, too.
+ * @param type the name that was read of it
+ * @param names those that are known, folded
+ */
+export const knownReading = (text: string, type: string, names: ReadonlySet<string>): Named | undefined =>
+  readingsOf(text).find(({ name }) => names.has(fold(name)) && !(endsWithNumber.test(name) && names.has(fold(type))))

@@ -1,21 +1,21 @@
 import type { Field } from '../../field-error.ts'
-import { fold } from '../../text-fold.ts'
+import { fold } from '../../text.ts'
 import { knownUnit, readUnit } from '../quantity.ts'
+import { joinShops } from '../shop-field.ts'
 import { type Amount, isPrice, readAlone } from './amount.ts'
 import { checkTexts, type Own, readLine } from './line.ts'
 import { unmarked } from './marks.ts'
-import { joinShops } from './shops.ts'
 import { containers, measures } from './words.ts'
 
 /** Rows of a spreadsheet or a table: a cell for the name, and others for how much of it, and where. */
 
-type Column = 'name' | 'quantity' | 'unit' | 'shop' | 'done' | 'note' | 'count' | 'other'
+export type Column = 'name' | 'quantity' | 'unit' | 'shop' | 'done' | 'note' | 'count' | 'other'
 
 /** What people call the columns of a list, folded. */
 const headings: Readonly<Record<Column, string>> = {
   name:
     'nome|artigo|artigos|produto|produtos|item|itens|descricao|ingrediente|ingredientes|compras|lista|lista de compras|o que|name|items|' +
-    'product|products|article|description|ingredient|ingredients|shopping list|what|nombre|articulo|articulos|producto|productos|descripcion',
+    'product|products|article|description|ingredient|ingredients|shopping list|what|nombre|articulo|articulos|producto|productos|descripcion|food|alimento|comida',
   quantity: 'quantidade|quantidades|quant|qtd|qtde|qt|quantity|qty|amount|count|how many|how much|cantidad|cant',
   unit: 'unidade|unidades|un|uni|unid|und|medida|unit|units|uom|measure|unidad|ud|uds',
   shop: 'loja|lojas|local|onde|supermercado|mercado|shop|store|where|market|supermarket|tienda|donde|super',
@@ -31,6 +31,9 @@ const columnOf = new Map(
     headings[column].split('|').map(name => [name, column] as const)
   )
 )
+
+/** What is in a column, by what people call it. */
+export const columnNamed = (name: string): Column | undefined => columnOf.get(fold(name).replace(/[.:?]$/, ''))
 
 export interface Table {
   /** Between two cells. */
@@ -59,9 +62,10 @@ const withoutPipes = (line: string): string => inPipes.exec(line.trim())?.[1] ??
 /** What a line says that names the columns of those below it. */
 export function tableOf(line: string): Table | undefined {
   const sign = ['\t', '|', ';', ','].find(one => withoutPipes(line).includes(one))
-  if (!sign) return undefined
+  // With a bullet it is an item of our own lists, whatever that is called.
+  if (!sign || /^- /.test(line)) return undefined
   const names = split(withoutPipes(line), sign)
-  const columns = names.map(name => columnOf.get(fold(name).replace(/[.:]$/, '')))
+  const columns = names.map(columnNamed)
   return columns.includes('name') && columns.filter(Boolean).length > 1 ? { sign, names, columns } : undefined
 }
 
@@ -85,7 +89,7 @@ const isUnit = (word: string): boolean =>
   knownUnit(word) !== undefined || containers.has(fold(word)) || measures.includes(fold(word))
 
 /** What is in which cell, where no line above says it: the name, then or before it how much of it, then the shop. */
-function guess(all: readonly string[]): (Column | undefined)[] {
+export function guessColumns(all: readonly string[]): (Column | undefined)[] {
   const cells = all.slice(0, MAX_CELLS)
   const columns = cells.map((cell): Column | undefined => (isNo.test(cell) || isTicked(cell) ? 'done' : undefined))
   const free = (from: number, fits: (cell: string, index: number) => boolean) =>
@@ -127,7 +131,7 @@ function guess(all: readonly string[]): (Column | undefined)[] {
 
 /** One item of a row, with what no other field has in its note; undefined where it names none. */
 export function readCells(cells: readonly string[], table?: Table): Field<Row> | undefined {
-  const columns = table?.columns ?? guess(cells)
+  const columns = table?.columns ?? guessColumns(cells)
   const of = (column: Column) => cells.filter((cell, index) => columns[index] === column && cell !== '').join(' ')
   const [name, quantity, unit, shop] = [of('name'), of('quantity'), of('unit'), of('shop')]
   if (name === '') return undefined

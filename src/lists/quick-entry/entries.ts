@@ -4,13 +4,12 @@
  */
 
 import { type FieldError, fail } from '../../field-error.ts'
-import { hasControl, isLonger, isVisible, withoutUnseen } from '../../text.ts'
-import { fold } from '../../text-fold.ts'
+import { fold, hasControl, isLonger, isVisible, withoutUnseen } from '../../text.ts'
 import { cellsIn, readCells, type Table, tableOf } from './cells.ts'
-import { type Heading, headingOf } from './headings.ts'
-import { bare, checkTexts, type Entry, readLine } from './line.ts'
+import { bare, checkTexts, type Entry, NOT_SEVERAL, type Own, readLine, readSeveral } from './line.ts'
 import { areNumbered, onlyMarks, unmarked } from './marks.ts'
 import { messageIn } from './messages.ts'
+import { type Heading, headingOf } from './shops.ts'
 
 /** A name and a shop, and what may stand around them. The readers of a line take up to the square of its length. */
 export const MAX_LINE = 600
@@ -36,6 +35,8 @@ export type Entries =
       left: string[]
       /** Of each entry what is neither its shop nor a mark: its name, where that is known. @see readingsOf */
       texts: string[]
+      /** What a single line may mean instead: several things, or all of it one. */
+      others: Entry[]
     }
   | { ok: false; errors: LineError[] }
 
@@ -74,7 +75,7 @@ function linesOf(text: string, most: number, left: string[]): Line[] {
  * front are no part of an item. Cells of a table are its parts.
  */
 export function readEntries(text: string, { maxLines = MAX_LINES, shops: known = [] }: ReadOptions = {}): Entries {
-  const knownShops = new Set(known.map(fold))
+  const knownShops = new Map(known.filter(Boolean).map(shop => [fold(shop), shop]))
   const left: string[] = []
   const lines = linesOf(text, maxLines, left)
   if (lines.length > maxLines) {
@@ -91,11 +92,13 @@ export function readEntries(text: string, { maxLines = MAX_LINES, shops: known =
   const headingAt = ({ content, line }: Line) => headingOf(content, lines.length > 1 && line === lines[0]?.line)
   const own = lines.filter(line => line.note === undefined && !headingAt(line))
   const isNumbered = areNumbered(own.map(({ content }) => unmarked(content).text))
+  const isAlone = own.length === 1 && lines.every(({ note }) => note === undefined)
   // Where each line has a tick it is a bullet.
   const isBulleted = own.length > 1 && own.every(({ content }) => bare(content, isNumbered).hasTick)
 
   const entries: Entry[] = []
   const texts: string[] = []
+  let others: Entry[] = []
   const errors: LineError[] = []
   let shop = ''
   let table: Table | undefined
@@ -133,21 +136,28 @@ export function readEntries(text: string, { maxLines = MAX_LINES, shops: known =
     if (open) open.hasLines = true
     const own = bare(content, isNumbered)
     const cells = cellsIn(whole, own.text, table)
+    const entryOf = ({ text: _text, ...value }: Own & { note?: string }): Entry => ({
+      ...{ note: '', ...value },
+      done: (value.done || own.done) && !isBulleted,
+      shop: value.shop || shop,
+      said: { ...value.said, shop: value.said.shop || shop !== '' },
+      line
+    })
+    // Of a paste each line is an item.
+    const { items, isCertain, mayBeOne } =
+      isAlone && !cells && own.text === content ? readSeveral(content, knownShops) : NOT_SEVERAL
     const read = cells ? readCells(cells, table) : readLine(content, isNumbered, knownShops)
     if (!read) left.push((cells ?? []).filter(Boolean).join(' '))
-    else if (read.error) refuse(read)
+    else if (read.error && !isCertain && items.length < 2) refuse(read)
     else {
-      const { text, ...value } = read.value
-      texts.push(text)
-      if (open && shop !== '' && value.shop === '') open.isUsed = true
-      const said = { ...value.said, shop: value.said.shop || shop !== '' }
-      entries.push({
-        ...{ note: '', ...value },
-        done: (value.done || own.done) && !isBulleted,
-        shop: value.shop || shop,
-        said,
-        line
-      })
+      const one = read.value ? [read.value] : []
+      const several = items.length > 1 ? items : []
+      const [meant, other] =
+        isCertain || read.error ? [items, several.length > 0 && mayBeOne ? one : []] : [one, several]
+      texts.push(...meant.map(({ text }) => text))
+      if (open && shop !== '' && meant.some(value => value.shop === '')) open.isUsed = true
+      entries.push(...meant.map(entryOf))
+      others = other.map(entryOf)
     }
   }
   close()
@@ -157,8 +167,9 @@ export function readEntries(text: string, { maxLines = MAX_LINES, shops: known =
     else if (isLonger(entry.note, MAX_NOTE))
       errors.push({ line: entry.line, ...fail('field.tooLong', { max: MAX_NOTE }) })
   }
+  if (entries.length > maxLines) errors.push({ line: 1, ...fail('quick.tooManyLines', { max: maxLines }) })
   if (entries.length === 0 && errors.length === 0) errors.push({ line: 1, ...fail('field.required') })
   return errors.length > 0
     ? { ok: false, errors }
-    : { ok: true, entries, texts, left: [...new Set(left)].filter(isVisible) }
+    : { ok: true, entries, texts, others, left: [...new Set(left)].filter(isVisible) }
 }

@@ -1,10 +1,12 @@
 import { type Field, fail } from '../../field-error.ts'
-import { hasControl, isLonger, isVisible, MAX_TEXT, withoutUnseen } from '../../text.ts'
+import { fold, hasControl, isLonger, isVisible, MAX_TEXT, withoutUnseen } from '../../text.ts'
 import { ONE } from '../quantity.ts'
+import { joinShops, splitShops } from '../shop-field.ts'
 import { readAmount } from './amount.ts'
-import { divide } from './at-shops.ts'
 import { onlyMarks, tickAlone, unmarked, withoutEmphasis, withoutNumber } from './marks.ts'
-import { joinShops, splitShops } from './shops.ts'
+import { type Parts, partsOf } from './several.ts'
+import { divide, type KnownShops, shopsOfAll, withSign } from './shops.ts'
+import { prepositions, verbs } from './words.ts'
 
 export interface Entry {
   name: string
@@ -31,13 +33,31 @@ function unusedIn(text: string): string {
 }
 
 /** Phones type “ and ” for quotes. */
-const quotedName = /(^|\s)("(?:[^"]|"")+"|[“„][^"“”„]+[“”])(?=[\s:;=]|$)/
+const quotedName = /(^|\s)("(?:[^"]|"")+"|[“„][^"“”„]+[“”])(?=[\s,:;=]|$)/
 
 /** A tick alone is no shop's name: at the end of a line it would be read as one. */
 const isShop = (text: string): boolean => isVisible(text) && !tickAlone.test(text)
 
-/** Reads what is a line's own: no marks before it, and no shop above. */
-function readOwn(line: string, known: ReadonlySet<string>): Field<Own> {
+/** `comprar café` is coffee. */
+function withoutVerb(text: string): string {
+  const [whole = '', verb = '', next = ''] = /^(\p{L}+) (?=(\S+))/u.exec(text) ?? []
+  return verbs.has(fold(verb)) && !prepositions.has(fold(next)) ? text.slice(whole.length) : text
+}
+
+/** What a line says of all that it names. */
+interface Divided {
+  body: string
+  shops: string[]
+  done: boolean
+  /** A name in quotes, and what stands for it in `body`. */
+  quoted: string
+  stand: string
+}
+
+/** A line's own words: no marks before them. */
+type Plain = Pick<Divided, 'quoted' | 'stand'> & { text: string }
+
+function plainLine(line: string): Plain {
   const stand = unusedIn(line)
   const [, , quoted = ''] = quotedName.exec(line) ?? []
   const text = withoutEmphasis(quoted ? line.replace(quotedName, `$1${stand}`) : line)
@@ -45,14 +65,24 @@ function readOwn(line: string, known: ReadonlySet<string>): Field<Own> {
     .trim()
     // As between the parts of a sentence.
     .replace(/([^\s,;@]) ?[,;]$/, '$1')
+  return { text, quoted, stand }
+}
+
+/** Divides what is a line's own, without a shop above it, or a part of that. */
+function dividePart({ text, quoted, stand }: Plain, known: KnownShops): Field<Divided> {
   const back = (part: string) => part.split(stand).join(quoted)
-  const divided = divide(text, stand, known)
+  const divided = divide(withSign(text, known), stand, known)
   const places = divided.shops.map(place => splitShops(back(place)))
   const shops = places.every(place => place.length > 0 && place.every(isShop)) ? places.flat() : []
   // A box may stand beside the item, too, with its shop before or after both: `@Lidl: [x] leite`, `~~leite~~ @Lidl`.
-  const { text: body, done } = shops.length > 0 ? unmarked(divided.item) : { text, done: false }
-  if (body === '' && shops.length > 0) return fail('quick.onlyShop')
+  const { text: item, done } = shops.length > 0 ? unmarked(divided.item) : { text, done: false }
+  if (item === '' && shops.length > 0) return fail('quick.onlyShop')
+  return { value: { body: withoutVerb(item), shops, done, quoted, stand } }
+}
 
+/** One of the things that a line names, or all of it as one. */
+function readItem({ body, shops, done, quoted, stand }: Divided): Field<Own> {
+  const back = (part: string) => part.split(stand).join(quoted)
   const read = readAmount(body, stand)
   const { name, thousandths, unit } = read ?? { name: body, thousandths: ONE, unit: '' }
   return checkTexts({
@@ -83,9 +113,30 @@ export function bare(content: string, isNumbered: boolean): ReturnType<typeof un
 }
 
 /** One item, with the box to tick that may stand before it. */
-export function readLine(content: string, isNumbered = false, knownShops: ReadonlySet<string> = new Set()): Field<Own> {
+export function readLine(content: string, isNumbered = false, knownShops: KnownShops = new Map()): Field<Own> {
   if (onlyMarks.test(content)) return fail('field.required')
   const { text, done } = bare(content, isNumbered)
-  const read = readOwn(text, knownShops)
+  const divided = dividePart(plainLine(text), knownShops)
+  if (divided.error) return divided
+  const read = readItem(divided.value)
   return read.error ? read : { value: { ...read.value, done: read.value.done || done } }
+}
+
+type Several = Omit<Parts, 'parts'> & { items: Own[] }
+
+export const NOT_SEVERAL: Several = { items: [], isCertain: false, mayBeOne: true }
+
+/**
+ * The items of a line that may name several, `leite, pão e ovos`. A shop is that of the item before it, up to the next comma; one
+ * that the line begins with is that of all that name none.
+ */
+export function readSeveral(content: string, knownShops: KnownShops): Several {
+  const line = plainLine(content)
+  const { shops: all, rest } = shopsOfAll(withSign(line.text, knownShops), knownShops)
+  const { parts, ...how } = partsOf(rest, knownShops)
+  const items = parts.flatMap(text => {
+    const { value } = dividePart({ ...line, text }, knownShops)
+    return (value && readItem({ ...value, shops: value.shops.length > 0 ? value.shops : all }).value) ?? []
+  })
+  return items.length === parts.length ? { ...how, items } : NOT_SEVERAL
 }

@@ -1,6 +1,6 @@
 import { withoutUnseen } from '../../text.ts'
 
-/** What stands before an item, or after one that is ticked off, where it was copied from: bullets, boxes, numbers, strokes. */
+/** What other programs put around an item: bullets, boxes, numbers and strokes before it, ticks after it. */
 
 /** `1. leite`, `1) leite`, `(1) leite`, `1 - leite`, `1.leite`, `a) leite`. */
 const numbered = /^[([#]?(\d{1,3}|[a-zA-Z](?=[.)]))(?:[.)\]:ºª°]{1,2}| ?[-–—](?=\s))(?:\s+(?=\S)|(?=[^\d\s]))/

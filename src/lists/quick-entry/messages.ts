@@ -2,7 +2,7 @@ import { withoutUnseen } from '../../text.ts'
 
 /** Messages as chat programs copy and export them, with who wrote them and when. */
 
-export interface ChatMessage {
+interface ChatMessage {
   /** Empty: it is in the lines below, or there is none. */
   text: string
   /** Who wrote it, or what the program says itself. */

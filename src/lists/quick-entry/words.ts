@@ -12,7 +12,9 @@ export const containers = new Set(
   ).split(' ')
 )
 /** The same where `of` follows: `1 can opener` is a name. */
-export const containersOf = new Set('box packet can tin bottle jar carton tub bunch'.split(' '))
+export const containersOf = new Set(
+  'box packet can tin bottle jar carton tub bunch pint pints pound pounds loaf loaves par pares pair pairs'.split(' ')
+)
 /** After a number they belong to the name: `5 estrelas`, `2 em 1 champô`, `30 cm`. */
 export const notCounted = new Set(
   (
@@ -26,6 +28,62 @@ export const prepositions = new Set(
   'de do da com com para por sem ate of for with to up from con sin hasta x'.split(' ')
 )
 export const ofWords = new Set(['de', 'of'])
+/** Between the things that a line names. */
+export const andWords = new Set(['e', 'y', 'and'])
+/** After `meio`, `half` and `a` they say how something is: `leite, meio gordo`, `sal, a gosto`. */
+export const qualitiesAfter = new Set(
+  (
+    'gordo gorda gordos gordas magro magra seco seca secos secas doce amargo curado curada cura cozido cozida cru crua salgado ' +
+    'desnatado desnatada graso grasa dulce curacion fat skimmed price cooked baked ' +
+    'gosto granel vapor fatias lascas postas rodelas cubos'
+  ).split(' ')
+)
+const forms = (stems: string, ends: string): string[] =>
+  stems.split(' ').flatMap(stem => ends.split(' ').map(end => stem + end))
+/** How something is, behind its name: `queijo, fatiado`. No word that is something to buy itself, such as `salada` and `doce`. */
+const qualities = new Set([
+  ...forms(
+    'fatiad ralad rallad picad moid molid cortad cozid cocid congelad descascad pelad fumad ahumad curad temperad assad asad torrad ' +
+      'laminad lonchead trocead triturad desnatad descremad semidesnatad magr gord fresc madur pequen inteir enter sec branc blanc ' +
+      'vermelh roj amarel amarill pret negr tint gross grues fin biologic organic ecologic caseir casser mist maci greg grieg flameng',
+    'o a os as'
+  ),
+  ...(
+    'integral integrais integrales natural naturais naturales grande grandes verde verdes azul azuis azules suave suaves picante ' +
+    'picantes bio light zero bom boa bons boas bueno buena virgem virgen extra muito muy bem bien mais mas menos ' +
+    'good fresh frozen whole ground plain organic dry raw ripe small medium large big dark white black brown green yellow hard soft ' +
+    'thick thin thinly finely very lean low low-fat half-fat fat-free gluten-free boneless skinless virgin sparkling still'
+  ).split(' ')
+])
+const isHow = (word: string): boolean => qualities.has(word) || /[^e]ed$/.test(word)
+/** Folded words that say how something is and name nothing: `fatiado fino`, `fresco do dia`; not `white bread`. */
+export const isQuality = ([first = '', second]: readonly string[]): boolean =>
+  isHow(first) && (second === undefined || isHow(second) || prepositions.has(second) || andWords.has(second))
+/** What somebody will do with it. */
+export const verbs = new Set(['comprar', 'trazer', 'traer', 'buy'])
+/** After a number in letters they make a name of both: a pizza, a quarter. */
+export const notCountedInWords = new Set(
+  (
+    'queijo queijos queso quesos cheese cheeses estacoes estaciones seasons ' +
+    'quarto quartos cuarto cuartos quarter quarters terco tercos tercio tercios third thirds'
+  ).split(' ')
+)
+/** Whose names end with a number: `omega 3`, `fraldas 4`. */
+export const numberedNames = new Set(
+  (
+    'omega iphone ipad galaxy pixel windows fifa playstation ps xbox formula aptamil nan dodot pampers huggies ' +
+    'fralda fraldas panal panales nappy nappies diaper diapers ' +
+    'tamanho talla size numero number no nr tipo type fase etapa stage fator factor fps spf parte part volume vol'
+  ).split(' ')
+)
+/** Things of which a pair is one. */
+export const inPairs = new Set(
+  (
+    'meias peugas collants luvas sapatos sapatilhas tenis chinelos botas brincos pauzinhos ' +
+    'calcetines medias guantes zapatos zapatillas botas pendientes palillos ' +
+    'socks tights gloves shoes trainers slippers boots earrings chopsticks scissors'
+  ).split(' ')
+)
 export const numberWords: Readonly<Record<string, number>> = {
   meio: 500,
   meia: 500,
@@ -50,6 +108,22 @@ export const numberWords: Readonly<Record<string, number>> = {
   cinco: 5000,
   five: 5000,
   seis: 6000,
-  six: 6000
+  six: 6000,
+  sete: 7000,
+  siete: 7000,
+  seven: 7000,
+  oito: 8000,
+  ocho: 8000,
+  eight: 8000,
+  nove: 9000,
+  nueve: 9000,
+  nine: 9000,
+  dez: 10_000,
+  diez: 10_000,
+  ten: 10_000
 }
-export const dozens = new Set('duzia duzias docena docenas dozen'.split(' '))
+/** How many a word stands for. */
+export const multiples = new Map([
+  ...'duzia duzias docena docenas dozen'.split(' ').map(word => [word, 12] as const),
+  ...'par couple'.split(' ').map(word => [word, 2] as const)
+])

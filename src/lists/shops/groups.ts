@@ -1,5 +1,5 @@
-import { fold } from '../../text-fold.ts'
-import { splitShops } from '../quick-entry/shops.ts'
+import { fold } from '../../text.ts'
+import { betterSpelled, splitShops } from '../shop-field.ts'
 
 /** In which order an account goes to shops, and through them. */
 export interface Ordering {
@@ -22,7 +22,7 @@ export interface OrderRequest {
   version: number
 }
 
-export interface ShopOrder {
+interface ShopOrder {
   shop: string
   names: string[]
   /** The latest ones, the newest first. */
@@ -61,7 +61,7 @@ export function orderingFrom(orders: readonly string[]): Ordering {
 }
 
 export interface Group<I> {
-  /** As it was first written; empty: anywhere. */
+  /** As it was first written, with a capital if any item has one; empty: anywhere. */
   shop: string
   items: I[]
 }
@@ -90,6 +90,7 @@ export function groupByShop<I extends { type: string; shop: string }>(
     return (places.length > 0 ? places : ['']).map(shop => {
       const key = fold(shop)
       const group = groups.get(key) ?? { shop, items: [] }
+      group.shop = betterSpelled(group.shop, shop)
       groups.set(key, group)
       return group
     })

@@ -1,7 +1,7 @@
 import type { Store } from '../../open-store.ts'
-import { fold } from '../../text-fold.ts'
-import type { ListChange } from '../listeners.ts'
-import { splitShops } from '../quick-entry/shops.ts'
+import { fold } from '../../text.ts'
+import type { ListChange } from '../changes.ts'
+import { splitShops } from '../shop-field.ts'
 import { ALL_SHOPS, writeOrder } from './groups.ts'
 import { namesIn, once, orderWriter, tripsIn } from './order-rows.ts'
 import { HOLD, nextOrder, tripsOf } from './shop-order.ts'
@@ -13,7 +13,7 @@ const MAX_STOPS = 150
 const LIMIT_MS = 5000
 
 /** An item that was ticked off. An old change may lack some of this. */
-export interface Ticked {
+interface Ticked {
   type?: string
   shop?: string
   doneAt?: number | null

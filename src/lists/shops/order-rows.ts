@@ -1,6 +1,6 @@
 import type { Store } from '../../open-store.ts'
 import type { DbSession } from '../../store/db-session.ts'
-import { fold } from '../../text-fold.ts'
+import { fold } from '../../text.ts'
 import { type OrderRequest, readOrder, writeOrder } from './groups.ts'
 import type { ShopOrderRow } from './queries.ts'
 import type { Trip } from './shop-order.ts'
@@ -37,17 +37,17 @@ export const once = (names: readonly string[]): string[] =>
   [...new Map([...names].reverse().map(it => [fold(it), it])).values()].reverse()
 
 /** Takes a name out of a shop's row. Undefined if the row does not have it. */
-export function withoutName(row: ShopOrderRow, isGone: (name: string) => boolean): ShopOrderRow | undefined {
+export function withoutName(row: ShopOrderRow, isForgotten: (name: string) => boolean): ShopOrderRow | undefined {
   const names = namesIn(row.ordered)
   const trips = tripsIn(row.trips)
-  const isThere = names.some(isGone) || trips.some(({ stops }) => stops.some(stop => stop.some(isGone)))
+  const isThere = names.some(isForgotten) || trips.some(({ stops }) => stops.some(stop => stop.some(isForgotten)))
   if (!isThere) return undefined
-  const kept = trips.map(trip => ({ ...trip, stops: trip.stops.map(stop => stop.filter(name => !isGone(name))) }))
+  const kept = trips.map(trip => ({ ...trip, stops: trip.stops.map(stop => stop.filter(name => !isForgotten(name))) }))
   return {
     ...row,
     ordered: writeOrder(
       row.shop,
-      names.filter(name => !isGone(name))
+      names.filter(name => !isForgotten(name))
     ),
     trips: JSON.stringify(kept)
   }

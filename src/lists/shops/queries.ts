@@ -1,6 +1,6 @@
 import { and, desc, eq } from 'drizzle-orm'
 import type { Db } from '../../store/db.ts'
-import { items, shopOrders } from '../../store/tables.ts'
+import { items, remembered, shopOrders } from '../../store/tables.ts'
 
 export type ShopOrderRow = typeof shopOrders.$inferSelect
 
@@ -8,8 +8,6 @@ export type ShopOrderRow = typeof shopOrders.$inferSelect
 const MAX_READ = 10_000
 
 const isOne = (accountId: number, shop: string) => and(eq(shopOrders.accountId, accountId), eq(shopOrders.shop, shop))
-
-export type ShopOrderStore = typeof shopOrderStore
 
 /** `shop_orders`: in which order accounts go to shops, and through them. */
 export const shopOrderStore = {
@@ -47,6 +45,21 @@ export const shopOrderStore = {
 
   remove: async (db: Db, accountId: number, shop: string): Promise<boolean> =>
     (await db.delete(shopOrders).where(isOne(accountId, shop))).affectedRows > 0,
+
+  /** The fields of all shops where something on its lists is bought, or was bought before. */
+  async fields(db: Db, accountId: number): Promise<string[]> {
+    const before = await db
+      .select({ shop: remembered.shop })
+      .from(remembered)
+      .where(eq(remembered.accountId, accountId))
+      .groupBy(remembered.shop)
+    const now = await db
+      .select({ shop: items.shop })
+      .from(items)
+      .where(eq(items.accountId, accountId))
+      .groupBy(items.shop)
+    return [...before, ...now].map(({ shop }) => shop)
+  },
 
   /** What is on any of the account's lists, and where it is bought: the newest first. */
   onLists: async (db: Db, accountId: number): Promise<{ type: string; shop: string }[]> =>

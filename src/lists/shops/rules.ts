@@ -1,7 +1,8 @@
 import type { Store } from '../../open-store.ts'
 import type { DbSession } from '../../store/db-session.ts'
-import { fold } from '../../text-fold.ts'
-import { askedBy, isStale, type Seen, versionsOf } from '../outcomes.ts'
+import { fold } from '../../text.ts'
+import { askedBy, isStale, type Seen, versionsOf } from '../changes.ts'
+import { splitShops } from '../shop-field.ts'
 import { ALL_SHOPS, groupByShop, type Ordering, orderingFrom, writeOrder } from './groups.ts'
 import { MAX_SHOPS, shopLearning } from './learning.ts'
 import { namesIn, once, orderWriter, requestsIn, withoutName } from './order-rows.ts'
@@ -12,7 +13,7 @@ import { MAX_ORDERED } from './shop-order.ts'
 /** Requests that an order remembers. */
 const MAX_REQUESTS = 5
 
-export interface ShopsShown {
+interface ShopsShown {
   /** In order; empty: anywhere. */
   shops: string[]
   learns: boolean
@@ -20,7 +21,7 @@ export interface ShopsShown {
   version: number
 }
 
-export interface ShopShown {
+interface ShopShown {
   shop: string
   /** In order. */
   names: string[]
@@ -29,7 +30,7 @@ export interface ShopShown {
 }
 
 /** `stale`: it is not at the version asked for. `tooManyShops`: the account has MAX_SHOPS. */
-export type OrderSet =
+type OrderSet =
   | { status: 'done' | 'already'; version: number }
   | { status: 'reused' }
   | { status: 'stale' }
@@ -96,6 +97,13 @@ export function shopRules(store: Store, report: (error: unknown) => void = () =>
       const { rows, groups } = await everything(db, accountId)
       const learns = rows.every(row => row.shop !== ALL_SHOPS || row.learns !== 0)
       return { shops: groups.map(({ shop }) => shop), learns, version: versionOf(rows, ALL_SHOPS) }
+    },
+
+    /** The names of all shops that the account goes to, or has a place for. */
+    async known(db: DbSession, accountId: number): Promise<string[]> {
+      const ordered = await shopOrders.all(db, accountId)
+      const fields = await shopOrders.fields(db, accountId)
+      return [...ordered.map(({ name }) => name), ...orderingOf(ordered).shops, ...fields.flatMap(splitShops)]
     },
 
     /** What is ticked in one shop, in order; undefined for one that the account does not know. */
@@ -228,10 +236,10 @@ export function shopRules(store: Store, report: (error: unknown) => void = () =>
     },
 
     /** Forgets a name in the orders of all shops, and in what was learned of them. */
-    async forgetName(db: DbSession, accountId: number, isGone: (name: string) => boolean): Promise<void> {
+    async forgetName(db: DbSession, accountId: number, isForgotten: (name: string) => boolean): Promise<void> {
       for (const row of await shopOrders.whole(db, accountId)) {
-        if (row.shop !== ALL_SHOPS && withoutName(row, isGone)) {
-          await rewrite(db, accountId, row.shop, found => withoutName(found, isGone))
+        if (row.shop !== ALL_SHOPS && withoutName(row, isForgotten)) {
+          await rewrite(db, accountId, row.shop, found => withoutName(found, isForgotten))
         }
       }
     }

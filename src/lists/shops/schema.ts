@@ -15,7 +15,7 @@ const isShop = (value: unknown): value is string => value === '' || isName(value
 /** Where a name goes: directly before another one, or to the end. */
 export type Target = { before: string } | 'end'
 
-export interface Move {
+interface Move {
   shop: string
   name: string
   target: Target

@@ -1,6 +1,6 @@
 /** Learns the way through a shop from the order in which things were ticked there. Names and shops are folded. */
 
-export interface Tick {
+interface Tick {
   name: string
   /** Where it may be bought. */
   shops: readonly string[]

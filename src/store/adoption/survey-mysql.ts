@@ -1,4 +1,5 @@
 import type { RunStatement } from '../dialect.ts'
+import { nullRepairs, uniqueRepairs } from './repairs.ts'
 import {
   columnOf,
   commonObstacles,
@@ -34,17 +35,12 @@ export async function surveyMysql(run: RunStatement): Promise<Survey> {
     const mend = (note: string, change: string) =>
       repairs.push({ statement: `alter table ${guide.name} ${change}`, note })
 
-    for (const { name, columns, drop } of table.uniques) {
-      if (columns.includes(guide.id) || drop === undefined) continue
-      if (guide.name === 'compras') {
-        // What is dropped may be the one that a foreign key needs.
-        repairs.push({ statement: 'create index if not exists compras_cliente on compras (id_cliente, id_compras)' })
-      }
-      repairs.push({
-        statement: drop,
-        note: `${name} let each ${columns.join(', ')} of ${guide.name} be there once only`
-      })
+    const drops = uniqueRepairs(table, guide)
+    if (drops.length > 0 && guide.name === 'compras') {
+      // What is dropped may be the one that a foreign key needs.
+      repairs.push({ statement: 'create index if not exists compras_cliente on compras (id_cliente, id_compras)' })
     }
+    repairs.push(...drops)
     if (table.engine !== 'InnoDB') {
       mend(
         `${guide.name} was a table of ${table.engine}`,
@@ -74,13 +70,7 @@ export async function surveyMysql(run: RunStatement): Promise<Survey> {
 
     for (const name of guide.texts) {
       const column = columnOf(table, name) as FoundColumn
-      const nulls = await count(run, `select count(*) from ${guide.name} where ${name} is null`)
-      if (nulls > 0) {
-        repairs.push({
-          statement: `update ${guide.name} set ${name} = '' where ${name} is null`,
-          note: `${nulls} row(s) of ${guide.name} had no ${name}`
-        })
-      }
+      repairs.push(...(await nullRepairs(run, guide.name, name, "''")))
       if (/binary|blob/.test(column.type)) {
         obstacles.push(
           `${guide.name}.${name} holds bytes (${column.type}), expects text: alter table ${guide.name} modify column ${name} varchar(255) character set utf8mb4 not null, or latin1 if that is what was stored`
@@ -124,16 +114,7 @@ async function mendInteger(
   obstacles: string[]
 ): Promise<void> {
   const column = columnOf(table, name) as FoundColumn
-  const isQuantity = name === 'quantidade'
-  if (isQuantity) {
-    const nulls = await count(run, `select count(*) from compras where quantidade is null`)
-    if (nulls > 0) {
-      repairs.push({
-        statement: 'update compras set quantidade = 1 where quantidade is null',
-        note: `${nulls} row(s) of compras had no quantidade`
-      })
-    }
-  }
+  if (name === 'quantidade') repairs.push(...(await nullRepairs(run, 'compras', name, '1')))
   if (isInteger(column) && !/^(tiny|small|medium)int/.test(column.type)) return
   const odd = isInteger(column)
     ? 0

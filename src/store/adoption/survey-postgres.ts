@@ -1,6 +1,7 @@
 import { getTableName } from 'drizzle-orm'
 import type { RunStatement } from '../dialect.ts'
 import { ownTables } from '../tables.ts'
+import { nullRepairs, uniqueRepairs } from './repairs.ts'
 import {
   columnOf,
   commonObstacles,
@@ -41,13 +42,7 @@ export async function surveyPostgres(run: RunStatement): Promise<Survey> {
     const table = found.find(({ name }) => name === guide.name)
     if (!table || obstacles.some(line => line.includes(guide.name))) continue
     const alter = `alter table ${guide.name}`
-    for (const { name, columns, drop } of table.uniques) {
-      if (columns.includes(guide.id) || drop === undefined) continue
-      repairs.push({
-        statement: drop,
-        note: `${name} let each ${columns.join(', ')} of ${guide.name} be there once only`
-      })
-    }
+    repairs.push(...uniqueRepairs(table, guide))
     for (const name of table.uncertain) {
       if (name !== 'email_key') continue
       repairs.push({
@@ -58,13 +53,7 @@ export async function surveyPostgres(run: RunStatement): Promise<Survey> {
     await mendId(run, table, guide.id, repairs, obstacles, rights)
     for (const name of guide.texts) {
       const column = columnOf(table, name) as FoundColumn
-      const [row] = await run(`select count(*) from ${guide.name} where ${name} is null`)
-      if (Number(row?.[0]) > 0) {
-        repairs.push({
-          statement: `update ${guide.name} set ${name} = '' where ${name} is null`,
-          note: `${row?.[0]} row(s) of ${guide.name} had no ${name}`
-        })
-      }
+      repairs.push(...(await nullRepairs(run, guide.name, name, "''")))
       const length = /^character varying\((\d+)\)/.exec(column.type)
       if (column.type === 'bytea') {
         obstacles.push(
@@ -79,15 +68,7 @@ export async function surveyPostgres(run: RunStatement): Promise<Survey> {
     }
     for (const name of guide.integers) {
       const column = columnOf(table, name) as FoundColumn
-      if (name === 'quantidade') {
-        const [row] = await run('select count(*) from compras where quantidade is null')
-        if (Number(row?.[0]) > 0) {
-          repairs.push({
-            statement: 'update compras set quantidade = 1 where quantidade is null',
-            note: `${row?.[0]} row(s) of compras had no quantidade`
-          })
-        }
-      }
+      if (name === 'quantidade') repairs.push(...(await nullRepairs(run, 'compras', name, '1')))
       if (isInteger(column) && column.type !== 'smallint') continue
       const whole = `${name}::text ~ '^\\s*[+-]?[0-9]{1,9}([.]0*)?\\s*$'`
       const [odd] = await run(`select count(*) from compras where not (${whole})`)

@@ -1,4 +1,5 @@
 import type { RunStatement } from '../dialect.ts'
+import { nullRepairs, uniqueRepairs } from './repairs.ts'
 import {
   columnOf,
   commonObstacles,
@@ -30,24 +31,10 @@ export async function surveySqlite(run: RunStatement): Promise<Survey> {
     const [row] = await run(`select count(*), count(*), coalesce(max(${guide.id}), 0) from ${guide.name}`)
     const [rows = 0, distinct = 0, max = 0] = (row ?? []).map(Number)
     obstacles.push(...idObstacles(guide.name, guide.id, { rows, distinct, max }, true))
-    for (const { name, columns, drop } of table.uniques) {
-      if (columns.includes(guide.id) || drop === undefined) continue
-      repairs.push({
-        statement: drop,
-        note: `${name} let each ${columns.join(', ')} of ${guide.name} be there once only`
-      })
-    }
-    for (const [name, instead] of [...guide.texts.map(text => [text, "''"]), ['quantidade', '1']] as [
-      string,
-      string
-    ][]) {
+    repairs.push(...uniqueRepairs(table, guide))
+    for (const name of [...guide.texts, 'quantidade']) {
       if (!columnOf(table, name)?.nullable) continue
-      const [nulls] = await run(`select count(*) from ${guide.name} where ${name} is null`)
-      if (Number(nulls?.[0]) === 0) continue
-      repairs.push({
-        statement: `update ${guide.name} set ${name} = ${instead} where ${name} is null`,
-        note: `${nulls?.[0]} row(s) of ${guide.name} had no ${name}`
-      })
+      repairs.push(...(await nullRepairs(run, guide.name, name, name === 'quantidade' ? '1' : "''")))
     }
     if (guide.name === 'clientes' && !columnOf(table, 'email_key')) {
       repairs.push(

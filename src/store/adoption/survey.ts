@@ -36,14 +36,14 @@ export interface FoundTable {
   uniques: FoundUnique[]
 }
 
-export interface FoundUnique {
+interface FoundUnique {
   name: string
   columns: string[]
   /** Drops it; undefined where something else needs it. */
   drop: string | undefined
 }
 
-interface GuideTable {
+export interface GuideTable {
   name: 'clientes' | 'compras'
   id: string
   texts: string[]
@@ -142,7 +142,7 @@ function guideObstacles(table: FoundTable, guide: GuideTable, quote: (name: stri
 }
 
 /** The table's own ids, and what a counter needs to know of them. */
-export interface Ids {
+interface Ids {
   rows: number
   /** Rows that have an id, and different ones; counted only where no primary key says so. */
   distinct: number

@@ -77,7 +77,7 @@ function tighten(file: string): void {
   }
 }
 
-export interface Backup {
+interface Backup {
   bytes: number
   accounts: number
   items: number

@@ -125,8 +125,8 @@ class MysqlConnection extends ServerConnection {
     const variables = new Map(rows.map(row => [String(row[0]), String(row[1])]))
     const foreign = [...variables].filter(([name, value]) => name.startsWith('character_set_') && value !== 'utf8mb4')
     if (foreign.length > 0) {
-      const told = foreign.map(([name, value]) => `${name} ${value}`).join(', ')
-      throw new NoConnection('connect', `the connection does not speak utf8mb4, which would garble text: ${told}`)
+      const charsets = foreign.map(([name, value]) => `${name} ${value}`).join(', ')
+      throw new NoConnection('connect', `the connection does not speak utf8mb4, which would garble text: ${charsets}`)
     }
     const inGalera = variables.get('wsrep_on') === 'ON'
     this.node = (inGalera && variables.get('wsrep_node_name')) || variables.get('hostname') || this.node

@@ -66,12 +66,12 @@ export function mysqlVerdict(error: unknown): Verdict {
   return UNKNOWN.has(code) ? 'unknown' : 'final'
 }
 
-const NAMES: { [K in UniqueKey]?: string } = { email: 'clientes_email_key', change: 'changes_key' }
+const NAMES: Record<UniqueKey, string> = { email: 'clientes_email_key', change: 'changes_key' }
 
 /** The key is the last thing that the message names, after the entry, which may hold anything. */
 export function mysqlBroke(error: unknown, key: UniqueKey): boolean {
   const name = /'([^']*)'$/.exec(driverField(error, 'message').trim())?.[1]
-  return name === (NAMES[key] ?? 'PRIMARY')
+  return name === NAMES[key]
 }
 
 export const leavesConnectionSound = (error: unknown): boolean => {

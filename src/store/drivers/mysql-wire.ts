@@ -32,7 +32,7 @@ export async function openWire(database: ServerDatabase, limits: DatabaseLimits)
     // Asked first, as an old server refuses the session's settings, too. A greeting's version may be a proxy's.
     const { rows } = await query(wire, "show variables like 'version'", [], limits.connectMs)
     const version = String(rows[0]?.[1])
-    // Compound statements outside stored programs are MariaDB's alone; see mysql-change.ts.
+    // Settings of the session and `add column if not exists`, which migrations use, are MariaDB's alone.
     if (!version.includes('MariaDB')) {
       throw new NoConnection('connect', `the server is MySQL or another relative (${version}), expects MariaDB`)
     }

@@ -2,7 +2,7 @@ import { MySqlDialect, MySqlPreparedQuery, type MySqlSelect } from 'drizzle-orm/
 import { drizzle, type MySqlRemoteDatabase } from 'drizzle-orm/mysql-proxy'
 import type { DatabaseLimits } from '../../config/config.ts'
 import type { ServerDatabase } from '../../config/database-url.ts'
-import { passFailures, type Spelling } from '../db.ts'
+import { passFailures, type SqlFlavor } from '../db.ts'
 import type { Dialect } from '../dialect.ts'
 import type { StoreEvents } from '../events.ts'
 import { findSlowNodes } from './galera-flow.ts'
@@ -11,7 +11,7 @@ import { isWaitTimeout, leavesConnectionSound, mysqlBroke, mysqlVerdict } from '
 import { mysqlMigrator } from './mysql-migrator.ts'
 import { Pooled, SLOW_CONNECT_MS } from './pooled.ts'
 
-export interface MysqlOptions {
+interface MysqlOptions {
   database: ServerDatabase
   limits: DatabaseLimits
   /** Read what was acknowledged before, on whichever Galera node one lands (wsrep_sync_wait). */
@@ -34,7 +34,7 @@ export function mysqlDialect(options: MysqlOptions): Dialect {
     engine: 'mysql',
     ...pooled.ofDialect(),
 
-    spelling,
+    flavor,
 
     // What can be seen in a Galera cluster every node has received.
     settle: async () => {},
@@ -50,7 +50,7 @@ export function mysqlDialect(options: MysqlOptions): Dialect {
 passFailures(MySqlPreparedQuery)
 const dialect = new MySqlDialect()
 
-const spelling: Spelling<MySqlRemoteDatabase> = {
+const flavor: SqlFlavor<MySqlRemoteDatabase> = {
   builderOver: run =>
     drizzle(async (sql, params, method) => {
       const answer = await run(sql, params, method === 'all')

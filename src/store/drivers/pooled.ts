@@ -1,16 +1,17 @@
 import type { DatabaseLimits } from '../../config/config.ts'
-import type { Bill } from '../bill.ts'
 import type { Answer, Connection, NodeInfo, RunOptions } from '../connection.ts'
-import type { CausalReads, Dialect, Run } from '../dialect.ts'
+import type { Run } from '../db.ts'
+import type { CausalReads, Dialect } from '../dialect.ts'
 import type { Origin, StoreEvents } from '../events.ts'
 import { CalledOff, failureName, type Verdict } from '../failures.ts'
 import { NoConnection } from '../pool/errors.ts'
 import { Pool } from '../pool/pool.ts'
+import type { QueryContext } from '../query-context.ts'
 
 /** For a connection on which a slow node is looked for: it may lead to that one. */
 export const SLOW_CONNECT_MS = 3000
 
-export interface PooledOptions {
+interface PooledOptions {
   connect(): Promise<Connection>
   verdict(error: unknown): Verdict
   /** The node gave up waiting to see what was acknowledged before. */
@@ -52,31 +53,31 @@ export class Pooled {
   }
 
   /** One statement on a connection of its own, once. */
-  async run(bill: Bill, sql: string, params: unknown[], isSelect: boolean): Promise<Answer> {
+  async run(context: QueryContext, sql: string, params: unknown[], isSelect: boolean): Promise<Answer> {
     const start = performance.now()
     let causalSince: number | undefined
     try {
-      const wanted = isSelect ? bill.caughtUpNode : undefined
-      const connection = this.pool.acquireNow(wanted) ?? (await this.pool.acquire(bill.deadline, bill))
-      const isCaughtUp = connection.node === wanted
+      const wanted = isSelect ? context.caughtUpNode : undefined
+      const connection = this.pool.acquireNow(wanted) ?? (await this.pool.acquire(context.deadline, context))
+      const isCaughtUp = connection.node === wanted || context.mayLag === true
       if (isSelect && connection.isCausal && !isCaughtUp) causalSince = performance.now()
       try {
-        const answer = await this.#runOn(connection, bill, sql, params, { isCaughtUp })
-        if (causalSince !== undefined) bill.caughtUpNode = connection.node
+        const answer = await this.#runOn(connection, context, sql, params, { isCaughtUp })
+        if (causalSince !== undefined) context.caughtUpNode = connection.node
         this.pool.release(connection)
         return answer
       } catch (error) {
         if (error instanceof NoConnection || this.#options.leavesConnectionSound(error)) this.pool.release(connection)
-        else this.pool.discard(connection, failureName(error), bill)
+        else this.pool.discard(connection, failureName(error), context)
         if (causalSince !== undefined && this.#options.isCausalTimeout(error)) {
-          this.#options.events.causalReadTimedOut(connection.node, bill)
+          this.#options.events.causalReadTimedOut(connection.node, context)
         }
         throw error
       }
     } finally {
-      if (!isSelect) bill.caughtUpNode = undefined
+      if (!isSelect) context.caughtUpNode = undefined
       const now = performance.now()
-      bill.databaseMs += now - start
+      context.databaseMs += now - start
       if (causalSince !== undefined) {
         this.causalReads.total++
         this.causalReads.ms += now - causalSince
@@ -85,10 +86,10 @@ export class Pooled {
   }
 
   /** Statements of one transaction. After an error that may concern the connection it is destroyed, which also rolls back. */
-  async transaction<R>(bill: Bill, unit: (run: Run) => Promise<R>): Promise<R> {
+  async transaction<R>(context: QueryContext, unit: (run: Run) => Promise<R>): Promise<R> {
     const start = performance.now()
-    const connection = await this.pool.acquire(bill.deadline, bill)
-    const run: Run = (sql, params) => this.#runOn(connection, bill, sql, params, { inTransaction: true })
+    const connection = await this.pool.acquire(context.deadline, context)
+    const run: Run = (sql, params) => this.#runOn(connection, context, sql, params, { inTransaction: true })
     try {
       await run('begin', [], false)
       const result = await unit(run)
@@ -98,17 +99,17 @@ export class Pooled {
     } catch (error) {
       const isSound = error instanceof CalledOff || this.#options.leavesConnectionSound(error)
       if (isSound && (await rolledBack(run))) this.pool.release(connection)
-      else this.pool.discard(connection, failureName(error), bill)
+      else this.pool.discard(connection, failureName(error), context)
       throw error
     } finally {
-      bill.caughtUpNode = undefined
-      bill.databaseMs += performance.now() - start
+      context.caughtUpNode = undefined
+      context.databaseMs += performance.now() - start
     }
   }
 
-  async ping(bill: Bill, timeoutMs: number): Promise<{ node: string; role: string }> {
+  async ping(context: QueryContext, timeoutMs: number): Promise<{ node: string; role: string }> {
     const start = performance.now()
-    bill.roundTrips++
+    context.roundTrips++
     try {
       const connection = await this.#ask(
         timeoutMs,
@@ -116,12 +117,12 @@ export class Pooled {
           await connection.check(ms)
           return connection
         },
-        bill
+        context
       )
-      bill.node = connection.node
+      context.node = connection.node
       return { node: connection.node, role: connection.role }
     } finally {
-      bill.databaseMs += performance.now() - start
+      context.databaseMs += performance.now() - start
     }
   }
 
@@ -161,12 +162,18 @@ export class Pooled {
     }
   }
 
-  #runOn(connection: Connection, bill: Bill, sql: string, params: unknown[], options: RunOptions): Promise<Answer> {
-    const left = bill.deadline - performance.now()
+  #runOn(
+    connection: Connection,
+    context: QueryContext,
+    sql: string,
+    params: unknown[],
+    options: RunOptions
+  ): Promise<Answer> {
+    const left = context.deadline - performance.now()
     // Never sent, so the connection is as good as before; the deadline has passed, nobody runs this again.
     if (left <= 0) return Promise.reject(new NoConnection('queue', 'no time left for the statement'))
-    bill.roundTrips++
-    bill.node = connection.node
+    context.roundTrips++
+    context.node = connection.node
     return connection.run(sql, params, Math.min(left, this.#options.limits.statementMs), options)
   }
 }

@@ -14,11 +14,22 @@ import { tlsOptions, withOptionalTls } from './tls.ts'
 export const ON_PRIMARY = '/*NO LOAD BALANCE*/ '
 
 /**
- * Has the primary end a transaction that stands still for so long. `set` would do it on pgpool's standby, too: pgpool begins each
+ * Has the primary end a transaction that stands still for so long, or whose client's host is not heard of for as long: one whose
+ * statement arrived in part does not count as standing still. `set` would do it on pgpool's standby, too: pgpool begins each
  * transaction there as well and then leaves it alone, and the end of that session would be the end of the client's.
  */
-export const giveUpIdleTransactions = (ms: number, scope: 'session' | 'transaction'): string =>
-  `${ON_PRIMARY}select set_config('idle_in_transaction_session_timeout', '${ms}', ${scope === 'transaction'})`
+export function giveUpTransactions(ms: number, scope: 'session' | 'transaction'): string {
+  const settings = {
+    idle_in_transaction_session_timeout: ms,
+    tcp_user_timeout: ms,
+    tcp_keepalives_idle: 1,
+    tcp_keepalives_interval: 1
+  }
+  const set = Object.entries(settings).map(
+    ([name, value]) => `set_config('${name}', '${value}', ${scope === 'transaction'})`
+  )
+  return `${ON_PRIMARY}select ${set.join(', ')}`
+}
 
 const SELECT = /^\s*select\b/i
 
@@ -45,7 +56,7 @@ async function open(database: ServerDatabase, limits: DatabaseLimits, onPrimary:
   try {
     await client.connect()
     await connection.run(`set statement_timeout = ${limits.statementMs}`, [], limits.connectMs)
-    await connection.run(giveUpIdleTransactions(IDLE_TRANSACTION_SECONDS * 1000, 'session'), [], limits.connectMs)
+    await connection.run(giveUpTransactions(IDLE_TRANSACTION_SECONDS * 1000, 'session'), [], limits.connectMs)
     const { role } = await connection.describe(limits.connectMs)
     // pgpool sends even these statements to a standby while it has no primary, for a second or two as it makes up its mind.
     if (onPrimary && role === 'standby') throw new Error(`${connection.node} is a standby, whose reads may be old`)

@@ -66,9 +66,7 @@ export function postgresVerdict(error: unknown): Verdict {
 
 const UNIQUE: Record<UniqueKey, RegExp> = {
   email: /^clientes_email_key/,
-  change: /^changes_key/,
-  session: /^sessions_pkey/,
-  loginFailure: /^login_failures_pkey/
+  change: /^changes_key/
 }
 
 /** Whether the constraint that a duplicate broke is this one. */

@@ -3,7 +3,7 @@ import type { ServerDatabase } from '../../config/database-url.ts'
 import { Refusal } from '../../errors.ts'
 import { surveyPostgres } from '../adoption/survey-postgres.ts'
 import type { Migrator, RunStatement } from '../dialect.ts'
-import { connect, giveUpIdleTransactions, ON_PRIMARY } from './postgres-connection.ts'
+import { connect, giveUpTransactions, ON_PRIMARY } from './postgres-connection.ts'
 import { isLockTimeout } from './postgres-failures.ts'
 
 const MIGRATION_MS = 30 * 60_000
@@ -28,8 +28,8 @@ export const postgresMigrator = (database: ServerDatabase, limits: DatabaseLimit
     onConnection(database, limits, true, async run => {
       await run('begin')
       await run(`set local lock_timeout = ${LOCK_MS}`)
-      // Longer than a web server's: minutes of work are not to be lost as this process stood still for a moment.
-      await run(giveUpIdleTransactions(LOCK_MS, 'transaction'))
+      // Longer than a web server's: minutes of work are not to be lost as this process stood still for a moment, or the network.
+      await run(giveUpTransactions(LOCK_MS, 'transaction'))
       // One transaction holds every change, and a lock that ends with it whatever happens.
       const [free] = await run(`${ON_PRIMARY}select pg_try_advisory_xact_lock(${MIGRATION_LOCK})`)
       if (free?.[0] !== true) {

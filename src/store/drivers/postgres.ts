@@ -3,7 +3,7 @@ import { PgDialect, PgPreparedQuery, type PgSelect } from 'drizzle-orm/pg-core'
 import { drizzle, type PgRemoteDatabase } from 'drizzle-orm/pg-proxy'
 import type { DatabaseLimits } from '../../config/config.ts'
 import type { ServerDatabase } from '../../config/database-url.ts'
-import { passFailures, type Spelling } from '../db.ts'
+import { passFailures, type SqlFlavor } from '../db.ts'
 import type { Dialect } from '../dialect.ts'
 import type { StoreEvents } from '../events.ts'
 import { Pooled, SLOW_CONNECT_MS } from './pooled.ts'
@@ -12,7 +12,7 @@ import { leavesConnectionSound, postgresBroke, postgresVerdict } from './postgre
 import { postgresMigrator } from './postgres-migrator.ts'
 import { findSlowStandbys } from './postgres-standbys.ts'
 
-export interface PostgresOptions {
+interface PostgresOptions {
   database: ServerDatabase
   limits: DatabaseLimits
   /** Keep pgpool from sending reads to a standby that may be behind. */
@@ -35,9 +35,9 @@ export function postgresDialect(options: PostgresOptions): Dialect {
     engine: 'postgres',
     ...pooled.ofDialect(),
 
-    spelling,
+    flavor,
 
-    settle: async bill => void (await pooled.run(bill, SETTLE, [], false)),
+    settle: async context => void (await pooled.run(context, SETTLE, [], false)),
 
     verdict: postgresVerdict,
     broke: postgresBroke,
@@ -56,7 +56,7 @@ const SETTLE = `select pg_logical_emit_message(true, 'carrinho', '')`
 passFailures(PgPreparedQuery)
 const dialect = new PgDialect()
 
-const spelling: Spelling<PgRemoteDatabase> = {
+const flavor: SqlFlavor<PgRemoteDatabase> = {
   builderOver: run =>
     drizzle(async (sql, params, method) => {
       const answer = await run(sql, params, method === 'all')

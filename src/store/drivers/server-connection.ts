@@ -17,19 +17,19 @@ export const SIGN_OF_LIFE = `select '${'.'.repeat(2000)}'`
 export abstract class ServerConnection implements Connection {
   node: string
   role = 'primary'
-  #gone = false
-  #goneListener: (() => void) | undefined
+  #closed = false
+  #closeListener: (() => void) | undefined
 
   constructor(host: string, driver: EventEmitter) {
     this.node = host
-    const gone = () => {
-      if (this.#gone) return
-      this.#gone = true
-      this.#goneListener?.()
+    const closed = () => {
+      if (this.#closed) return
+      this.#closed = true
+      this.#closeListener?.()
     }
     // Without a listener an 'error' between two statements would end the process.
-    driver.on('error', gone)
-    driver.on('end', gone)
+    driver.on('error', closed)
+    driver.on('end', closed)
   }
 
   abstract readonly isCausal: boolean
@@ -39,16 +39,16 @@ export abstract class ServerConnection implements Connection {
   /** Destroys the socket: the driver's goodbye would wait for a frozen peer. */
   protected abstract cut(): void
 
-  isGone(): boolean {
-    return this.#gone
+  isClosed(): boolean {
+    return this.#closed
   }
 
   destroy(): void {
-    this.#gone = true
+    this.#closed = true
     this.cut()
   }
 
-  onGone(listener: () => void): void {
-    this.#goneListener = listener
+  onClose(listener: () => void): void {
+    this.#closeListener = listener
   }
 }

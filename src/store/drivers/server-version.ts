@@ -3,8 +3,8 @@ import { isAtLeast } from '../../release.ts'
 import { NoConnection } from '../pool/errors.ts'
 
 /**
- * The first releases with all that the statements use: MariaDB's `insert … returning`, and PostgreSQL's setting that tells a
- * standby from a primary.
+ * MariaDB 10.5 is the first with `insert … returning`, which web servers of release 0.2.0 use on the same database; PostgreSQL 14
+ * the first with a setting that tells a standby from a primary.
  */
 const OLDEST = { MariaDB: '10.5.0', PostgreSQL: '14.0.0' }
 

@@ -2,8 +2,8 @@ import { mkdirSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { DatabaseSync, type StatementSyncInstance } from '@photostructure/sqlite'
 import { ConfigError } from '../../errors.ts'
-import type { Bill } from '../bill.ts'
 import type { Answer } from '../connection.ts'
+import type { QueryContext } from '../query-context.ts'
 import { assertWritable, isReadOnly, makePrivate } from './embedded-file.ts'
 import { networkDriveOf } from './network-drive.ts'
 import { isNoRoom, named } from './sqlite-failures.ts'
@@ -31,7 +31,7 @@ export function connect(file: string, busyMs = BUSY_MS) {
   }
 
   return {
-    run(bill: Bill | undefined, text: string, params: unknown[], isSelect: boolean): Answer {
+    run(context: QueryContext | undefined, text: string, params: unknown[], isSelect: boolean): Answer {
       const start = performance.now()
       try {
         const statement = prepared(text)
@@ -40,10 +40,10 @@ export function connect(file: string, busyMs = BUSY_MS) {
       } catch (error) {
         throw named(error)
       } finally {
-        if (bill) {
-          bill.roundTrips++
-          bill.node = NODE
-          bill.databaseMs += performance.now() - start
+        if (context) {
+          context.roundTrips++
+          context.node = NODE
+          context.databaseMs += performance.now() - start
         }
       }
     },

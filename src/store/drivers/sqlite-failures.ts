@@ -48,9 +48,7 @@ export function sqliteVerdict(error: unknown, mayBeWritten: () => boolean = () =
 const UNIQUE: Record<UniqueKey, RegExp> = {
   // A table that was here before may keep its e-mails apart, too.
   email: /: clientes\.email(_key)?$/,
-  change: /: changes\.account_id, changes\.change_key/,
-  session: /: sessions\./,
-  loginFailure: /: login_failures\./
+  change: /: changes\.account_id, changes\.change_key/
 }
 
 export const sqliteBroke = (error: unknown, key: UniqueKey): boolean => UNIQUE[key].test(driverField(error, 'message'))

@@ -4,15 +4,15 @@ import { drizzle, type SqliteRemoteDatabase } from 'drizzle-orm/sqlite-proxy'
 import type { DatabaseLimits } from '../../config/config.ts'
 import type { EmbeddedDatabase } from '../../config/database-url.ts'
 import { surveySqlite } from '../adoption/survey-sqlite.ts'
-import type { Bill } from '../bill.ts'
-import { passFailures, type Spelling } from '../db.ts'
-import type { Dialect, Run, RunStatement } from '../dialect.ts'
+import { passFailures, type Run, type SqlFlavor } from '../db.ts'
+import type { Dialect, RunStatement } from '../dialect.ts'
 import type { StoreEvents } from '../events.ts'
+import type { QueryContext } from '../query-context.ts'
 import { isReadOnly } from './embedded-file.ts'
 import { connect, NODE, type SqliteConnection } from './sqlite-connection.ts'
 import { sqliteBroke, sqliteVerdict } from './sqlite-failures.ts'
 
-export interface SqliteOptions {
+interface SqliteOptions {
   database: EmbeddedDatabase
   limits: DatabaseLimits
   events: StoreEvents
@@ -29,11 +29,13 @@ export function sqliteDialect(options: SqliteOptions): Dialect {
   const writer = connect(file)
   const turn = inTurn()
 
-  const transaction = <R>(bill: Bill, unit: (run: Run) => Promise<R>): Promise<R> =>
+  const transaction = <R>(context: QueryContext, unit: (run: Run) => Promise<R>): Promise<R> =>
     turn(async () => {
       writer.exec('begin immediate')
       try {
-        const result = await unit(async (statement, params, isSelect) => writer.run(bill, statement, params, isSelect))
+        const result = await unit(async (statement, params, isSelect) =>
+          writer.run(context, statement, params, isSelect)
+        )
         writer.exec('commit')
         return result
       } catch (error) {
@@ -45,22 +47,22 @@ export function sqliteDialect(options: SqliteOptions): Dialect {
   return {
     engine: 'sqlite',
 
-    async run(bill, statement, params, isSelect) {
-      if (isSelect) return reader.run(bill, statement, params, true)
-      return turn(async () => writer.run(bill, statement, params, false))
+    async run(context, statement, params, isSelect) {
+      if (isSelect) return reader.run(context, statement, params, true)
+      return turn(async () => writer.run(context, statement, params, false))
     },
 
     transaction,
 
-    spelling,
+    flavor,
 
     settle: async () => {},
 
     verdict: error => sqliteVerdict(error, () => !isReadOnly(file)),
     broke: sqliteBroke,
 
-    async ping(bill) {
-      reader.run(bill, 'select 1', [], true)
+    async ping(context) {
+      reader.run(context, 'select 1', [], true)
       return { node: NODE, role: 'primary' }
     },
 
@@ -116,7 +118,7 @@ const runOn =
 passFailures(SQLitePreparedQuery)
 const dialect = new SQLiteAsyncDialect()
 
-const spelling: Spelling<SqliteRemoteDatabase> = {
+const flavor: SqlFlavor<SqliteRemoteDatabase> = {
   builderOver: run => drizzle((sql, params, method) => run(sql, params, method !== 'run')),
   insertNew: (db, into, row) => db.insert(into).values(row).onConflictDoNothing(),
   insertReturningId: async (db, into, row) => {

@@ -2,7 +2,7 @@ import type { Clock, Timer } from './clock.ts'
 import { StatementTimeout } from './errors.ts'
 import type { Connection } from './types.ts'
 
-export interface NodeWatchOptions<C extends Connection> {
+interface NodeWatchOptions<C extends Connection> {
   clock: Clock
   everyMs: number
   silentMs: number

@@ -1,7 +1,7 @@
 import type { Clock, Timer } from './clock.ts'
 import type { Connection } from './types.ts'
 
-export interface OpenerOptions<C extends Connection> {
+interface OpenerOptions<C extends Connection> {
   clock: Clock
   connect(): Promise<C>
   /** After so long another connection is asked for beside one that is still to come: it may lead to another node. */

@@ -139,14 +139,14 @@ export class Pool<C extends Connection = Connection> {
     let metSilence = false
     for (;;) {
       if (this.#closed) throw new NoConnection('closed', 'the pool is closed')
-      if (this.#clock.now() >= deadline) throw new NoConnection('queue', 'no free connection in time')
+      if (this.#clock.now() >= deadline) throw this.#tooLate()
       const slot = this.#takeIdle(metSilence) ?? (await this.#wait(deadline))
       if (this.#isTrusted(slot)) return slot.connection
       const left = deadline - this.#clock.now()
       if (left < LEAST_CHECK_MS) {
         // Too late to learn anything about the connection: the caller has no time left, the next one may.
         this.#handOn(slot)
-        throw new NoConnection('queue', 'no free connection in time')
+        throw this.#tooLate()
       }
       const found = await this.#check(slot, left, asker)
       if (found === 'sound') return slot.connection
@@ -161,7 +161,7 @@ export class Pool<C extends Connection = Connection> {
     if (!slot) return
     const now = this.#clock.now()
     this.#lastHeardAt = now
-    if (connection.isGone()) {
+    if (connection.isClosed()) {
       this.discard(connection, 'gone')
     } else if (this.#closed || now > slot.oldAt) {
       this.discard(connection, 'age')
@@ -207,7 +207,7 @@ export class Pool<C extends Connection = Connection> {
   }
 
   #isTrusted(slot: Slot<C>): boolean {
-    if (slot.connection.isGone()) return false
+    if (slot.connection.isClosed()) return false
     return slot.trusted === this.#disturbances && this.#clock.now() - slot.idleSince < this.#options.checkAfterIdleMs
   }
 
@@ -221,7 +221,7 @@ export class Pool<C extends Connection = Connection> {
   }
 
   async #check(slot: Slot<C>, left: number, asker: Asker | undefined): Promise<'sound' | 'lost' | 'silent'> {
-    if (slot.connection.isGone()) {
+    if (slot.connection.isClosed()) {
       this.discard(slot.connection, 'gone', asker)
       return 'lost'
     }
@@ -257,13 +257,18 @@ export class Pool<C extends Connection = Connection> {
           WAIT_STEP_MS * Math.ceil(Math.max(1, deadline - this.#clock.now()) / WAIT_STEP_MS),
           () => {
             this.#waiters.splice(this.#waiters.indexOf(waiter), 1)
-            reject(new NoConnection('queue', 'no free connection in time', { cause: this.#lastRefusal }))
+            reject(this.#tooLate())
           }
         )
       }
       this.#waiters.push(waiter)
       this.#opener.openAsNeeded()
     })
+  }
+
+  /** Tells why none could be opened, where that is known. */
+  #tooLate(): NoConnection {
+    return new NoConnection('queue', 'no free connection in time', { cause: this.#lastRefusal })
   }
 
   /** Open, and on their way. */
@@ -301,7 +306,7 @@ export class Pool<C extends Connection = Connection> {
     const now = this.#clock.now()
     const oldAt = now + maxAgeMs * (0.75 + Math.random() / 2)
     const slot: Slot<C> = { connection, oldAt, idleSince: now, trusted: this.#disturbances, isSilent: false }
-    connection.onGone(() => this.#dropIdle(idle => idle === slot, 'lost while idle'))
+    connection.onClose(() => this.#dropIdle(idle => idle === slot, 'lost while idle'))
     this.#busy.set(connection, slot)
     this.#handOn(slot)
     this.#watch.start()
@@ -330,7 +335,7 @@ export class Pool<C extends Connection = Connection> {
 
   /** Takes an idle connection out of the pool for good. */
   #lend(isWanted: (node: string) => boolean): C | undefined {
-    const at = this.#idle.findIndex(({ connection }) => isWanted(connection.node) && !connection.isGone())
+    const at = this.#idle.findIndex(({ connection }) => isWanted(connection.node) && !connection.isClosed())
     if (at === -1) return undefined
     const [slot] = this.#idle.splice(at, 1)
     this.#opener.openAsNeeded()

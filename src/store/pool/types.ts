@@ -5,11 +5,11 @@ export interface Connection {
   /** Asks for a sign of life. @throws StatementTimeout after `timeoutMs`, else the driver's error; it is then destroyed */
   check(timeoutMs: number): Promise<void>
   /** Closed, broken or destroyed. */
-  isGone(): boolean
+  isClosed(): boolean
   /** Ends it at once, whatever it is doing; an open transaction is rolled back by the server. */
   destroy(): void
   /** Called once when the connection breaks while idle. */
-  onGone(listener: () => void): void
+  onClose(listener: () => void): void
 }
 
 /** Whose question met an event; handed on to the events as it is. */

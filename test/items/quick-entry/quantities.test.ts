@@ -61,7 +61,12 @@ test('a quantity stands after the name', () => {
     'leite (2x)': '2|leite',
     'arroz (1,5 kg)': '1,5 kg|arroz',
     'melancia 1 ½ x': '1,5|melancia',
-    'melancia 1 1/2 kg': '1,5 kg|melancia'
+    'melancia 1 1/2 kg': '1,5 kg|melancia',
+    'leite 2': '2|leite',
+    'Papel higiénico 12': '12|Papel higiénico',
+    'pilhas AA 4': '4|pilhas AA',
+    'milk 2': '2|milk',
+    'huevos 12': '12|huevos'
   })
 })
 
@@ -89,7 +94,33 @@ test('numbers may be words, in each language', () => {
     'dúzia de ovos': '12|ovos',
     'dos botes de tomate': '2 botes|tomate',
     'a box of eggs': '1 box|eggs',
-    'two cans of tuna': '2 cans|tuna'
+    'two cans of tuna': '2 cans|tuna',
+    'dois pães': '2|pães',
+    'Duas alfaces': '2|alfaces',
+    'two lemons': '2|lemons',
+    'ten eggs': '10|eggs',
+    'dos barras de pan': '2|barras de pan',
+    'tres tomates': '3|tomates',
+    'um par de pimentos': '2|pimentos',
+    'un par de pimientos': '2|pimientos',
+    'a couple of lemons': '2|lemons',
+    'um par de meias': '1 par|meias',
+    'a pair of socks': '1 pair|socks',
+    'two pints of milk': '2 pints|milk',
+    'a loaf of bread': '1 loaf|bread',
+    '2 loaves of bread': '2 loaves|bread',
+    'half a pound of butter': '0,5 pound|butter'
+  })
+})
+
+test('what somebody will do with it is no part of the name', () => {
+  seeEach({
+    'comprar café': '|café',
+    'Comprar 2 kg laranjas @Lidl': '2 kg|laranjas|Lidl',
+    'trazer pão': '|pão',
+    'buy milk': '|milk',
+    'traer leche': '|leche',
+    'comprar para a festa': '|comprar para a festa'
   })
 })
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { readEntries } from '../../../src/lists/quick-entry/entries.ts'
-import { splitShops } from '../../../src/lists/quick-entry/shops.ts'
+import { splitShops } from '../../../src/lists/shop-field.ts'
 import { seeEach, shown } from './reading.ts'
 
 test('a shop stands behind an at sign, before the item or after it', () => {
@@ -11,7 +11,11 @@ test('a shop stands behind an at sign, before the item or after it', () => {
     'farinha @Lidl 1.000 g': '1000 g|farinha|Lidl',
     'medio kilo de jamón @Mercado @Lidl': '0,5 kg|jamón|Mercado, Lidl',
     ' \t2\u00a0kg \u3000 laranjas   @Pingo  Doce ': '2 kg|laranjas|Pingo Doce',
-    'pão @Lidl, Pingo Doce': '|pão|Lidl, Pingo Doce',
+    'pão @Lidl @Pingo Doce': '|pão|Lidl, Pingo Doce',
+    'pão @Lidl, @Pingo Doce': '|pão|Lidl, Pingo Doce',
+    'pão @Lidl e @Pingo Doce': '|pão|Lidl, Pingo Doce',
+    'queijo @Lidl, fatiado': '|queijo, fatiado|Lidl',
+    'arroz @Lidl, 1 kg': '1 kg|arroz|Lidl',
     'pão @Lidl @lidl @LÍDL': '|pão|Lidl',
     'pão x2 @Padaria 24h': '2|pão|Padaria 24h',
     'pão @Lidl 2 kg': '2 kg|pão|Lidl',
@@ -49,6 +53,58 @@ test('a line may begin with a shop that is known', () => {
   assert.equal(read('@Lidl leite: 2 L'), '2 l|leite|Lidl')
   for (const only of ['@Lidl', '@pingo doce', '@Aldi pão', '@Lidlo pão'])
     assert.equal(read(only), 'quick.onlyShop', only)
+})
+
+test('a shop that is known needs no at sign, in each language', () => {
+  const shops = ['Continente', 'Lidl', 'Tesco', 'Mercadona', '']
+  const read = (text: string) => {
+    const all = readEntries(text, { shops })
+    return all.ok ? all.entries.map(shown).join() : all.errors.map(({ error }) => error.key).join()
+  }
+  const expected = {
+    'detergente da loiça no Continente': '|detergente da loiça|Continente',
+    'iogurtes do lidl': '|iogurtes|Lidl',
+    'bread at Tesco': '|bread|Tesco',
+    'pan en el Mercadona': '|pan|Mercadona',
+    'detergente en Mercadona': '|detergente|Mercadona',
+    'Lidl: fraldas': '|fraldas|Lidl',
+    'Tesco: 2 loaves of bread': '2 loaves|bread|Tesco',
+    'fraldas (Lidl)': '|fraldas|Lidl',
+    '2 kg peras no Lidl': '2 kg|peras|Lidl',
+    'peras no Lidl 2 kg': '2 kg|peras|Lidl',
+    'champô @ lidl': '|champô|lidl',
+    'arroz no forno': '|arroz no forno',
+    'detergente no Aldi': '|detergente no Aldi',
+    'Aldi: fraldas': '|Aldi: fraldas',
+    'fraldas (Aldi)': '|fraldas (Aldi)'
+  }
+  assert.deepEqual(Object.fromEntries(Object.keys(expected).map(text => [text, read(text)])), expected)
+})
+
+test('a shop is that of the item before it, up to the next comma, unless another shop follows', () => {
+  const read = (text: string, ...shops: string[]) => {
+    const all = readEntries(text, { shops })
+    return all.ok ? all.entries.map(shown) : all.errors.map(({ error }) => error.key)
+  }
+  const rows: [string, string[], ...string[]][] = [
+    ['alface, tomate @Mercado, pepino', [], '|alface', '|tomate|Mercado', '|pepino'],
+    ['lettuce, tomatoes @Market, cucumber', [], '|lettuce', '|tomatoes|Market', '|cucumber'],
+    ['lechuga, tomate @Mercado, pepino', [], '|lechuga', '|tomate|Mercado', '|pepino'],
+    ['tomate @Mercado, pepino', [], '|tomate|Mercado', '|pepino'],
+    ['tomate @Mercado e 2 pepinos', [], '|tomate|Mercado', '2|pepinos'],
+    ['tomate @Mercado e pepino', ['Mercado'], '|tomate|Mercado', '|pepino'],
+    ['pão @Frutas e Legumes, ovos', [], '|pão|Frutas e Legumes', '|ovos'],
+    ['pão @Lidl, Aldi', ['Aldi'], '|pão|Lidl, Aldi'],
+    ['pão @Lidl, Aldi, ovos', ['Aldi'], '|pão|Lidl, Aldi', '|ovos'],
+    ['pão @Lidl, @Aldi, ovos', [], '|pão|Lidl, Aldi', '|ovos'],
+    ['@Lidl: leite, pão @Aldi, ovos', [], '|leite|Lidl', '|pão|Aldi', '|ovos|Lidl'],
+    ['@Lidl: leite, pão e ovos', [], '|leite|Lidl', '|pão|Lidl', '|ovos|Lidl'],
+    ['Lidl: leite, pão e ovos', ['Lidl'], '|leite|Lidl', '|pão|Lidl', '|ovos|Lidl'],
+    ['leite, pão no Lidl, ovos', ['Lidl'], '|leite', '|pão|Lidl', '|ovos'],
+    ['@Mercado alface, 2 kg peras', [], 'quick.onlyShop'],
+    ['pão @Lidl, Aldi\nsal', [], '|pão|Lidl, Aldi', '|sal']
+  ]
+  for (const [text, known, ...expected] of rows) assert.deepEqual(read(text, ...known), expected, text)
 })
 
 test('the shops of an item are divided by commas, each once, however it is written', () => {

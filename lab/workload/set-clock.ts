@@ -1,0 +1,38 @@
+// set-clock.ts MS: the clock of this host's web server goes so much ahead, from now on; 0: it is right again. All containers have the
+// kernel's one clock, so it is set where the server reads it: by Node's inspector, which SIGUSR1 opens.
+import { readdirSync, readFileSync } from 'node:fs'
+import { setTimeout as sleep } from 'node:timers/promises'
+
+const INSPECTOR = 'http://127.0.0.1:9229/json/list'
+
+const setClock = (aheadMs: number) => `{
+  globalThis.RightDate ??= Date
+  const now = () => RightDate.now() + ${aheadMs}
+  globalThis.Date = ${aheadMs} === 0 ? RightDate : class Date extends RightDate {
+    constructor(...parts) { super(...(parts.length > 0 ? parts : [now()])) }
+    static now() { return now() }
+  }
+  process.getBuiltinModule('node:inspector').close()
+}`
+
+const server = readdirSync('/proc').find(
+  entry => /^\d+$/.test(entry) && /\0dist\/cli\.js\0serve\0/.test(readFileSync(`/proc/${entry}/cmdline`, 'utf8'))
+)
+if (!server) throw new Error('no web server runs here')
+process.kill(Number(server), 'SIGUSR1')
+let targets: { webSocketDebuggerUrl: string }[] = []
+for (let tries = 0; targets.length === 0 && tries < 50; tries += 1) {
+  await sleep(50)
+  targets = await fetch(INSPECTOR).then(
+    answer => answer.json() as Promise<typeof targets>,
+    () => []
+  )
+}
+const [target] = targets
+if (!target) throw new Error('the web server opens no inspector')
+const socket = new WebSocket(target.webSocketDebuggerUrl)
+await new Promise(resolve => socket.addEventListener('open', resolve))
+socket.send(
+  JSON.stringify({ id: 1, method: 'Runtime.evaluate', params: { expression: setClock(Number(process.argv[2])) } })
+)
+await new Promise(resolve => socket.addEventListener('close', resolve))

@@ -1,0 +1,63 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import { emailKey } from '../login-key.ts'
+import type { DbSession } from '../store/db-session.ts'
+import { adopt, findAccount } from './finding.ts'
+import { type Subjects, subjects, type Throttled, throttled } from './login-throttle.ts'
+import type { AccountParts } from './parts.ts'
+import { passwordMark, type Recognised, type Visitor } from './recognition.ts'
+import type { LoginInput } from './schema.ts'
+
+/** `accountId`: whose password it was not; undefined when there is no such account. */
+type LoginResult =
+  | Recognised
+  | { failed: true; accountId: number | undefined }
+  | (Throttled & { accountId: number | undefined })
+
+/** A login that does not succeed is answered no sooner, so that it takes the same whatever was wrong with it. */
+const FAILURE_MS = 300
+
+/** Finds out whose e-mail and password these are. */
+export function loginRules({ store, passwords, throttle, limits, guessInTurn }: AccountParts) {
+  /** Replaces an older kind of hash. The login does not depend on it. What is stored now, as far as one knows. */
+  const upgrade = async (db: DbSession, id: number, stored: string, password: string): Promise<string> => {
+    if (!passwords.needsUpgrade(stored)) return stored
+    const hash = await passwords.hash(password)
+    const isReplaced = await db.repeatable(
+      async maybeDone => (await store.accounts.upgradePassword(db, id, stored, hash)) || maybeDone
+    )
+    return isReplaced ? hash : stored
+  }
+
+  /** Whom to count a login for: a browser that was here before for itself, where no stranger can use it up. */
+  const countedFor = (
+    account: { id: number; password: string } | undefined,
+    key: string,
+    { network, proofs }: Visitor
+  ): Subjects => {
+    const proof = proofs.find(({ accountId }) => accountId === account?.id)
+    if (!proof || !account) return [subjects.account(key), subjects.network(network, limits)]
+    if (proof.mark === passwordMark(account.password)) return [subjects.browser(proof.nonce)]
+    // Whoever knew an earlier password could have made any number of these.
+    return [subjects.formerBrowsers(account.id)]
+  }
+
+  return {
+    async logIn(db: DbSession, { email, password }: LoginInput, visitor: Visitor): Promise<LoginResult> {
+      const answerAt = performance.now() + FAILURE_MS
+      const key = emailKey(email)
+      const result = await guessInTurn('login', `account ${key}`, async (): Promise<LoginResult> => {
+        const account = await findAccount(store, db, email)
+        const right = await throttle.guess(db, countedFor(account, key, visitor), () =>
+          passwords.verify(account?.password, password)
+        )
+        if (typeof right === 'object') return { ...throttled(right.waitMs), accountId: account?.id }
+        if (!right || !account) return { failed: true, accountId: account?.id }
+        if (!account.isAdopted) await adopt(store, db, account.id, key)
+        const stored = await upgrade(db, account.id, account.password, password)
+        return { account: { id: account.id, name: account.name, email: account.email }, mark: passwordMark(stored) }
+      })
+      if (!('mark' in result)) await sleep(Math.max(0, answerAt - performance.now()))
+      return result
+    }
+  }
+}

@@ -1,0 +1,96 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { FieldError } from '../field-error.ts'
+import { digest } from '../keys.ts'
+import { emailKey } from '../login-key.ts'
+import type { Db, DbSession } from '../store/db-session.ts'
+import { CalledOff } from '../store/failures.ts'
+import { findAccount } from './finding.ts'
+import { subjects, subjectsOf, type Throttled, throttled } from './login-throttle.ts'
+import { noticesFor } from './notices.ts'
+import type { AccountParts } from './parts.ts'
+import { weaknessOf } from './password-choice.ts'
+import type { Visitor } from './recognition.ts'
+import { replacePassword } from './replacing.ts'
+import { type ClosedReset, findReset, makeResetToken } from './reset-links.ts'
+
+/** Whoever asks for a link is answered no sooner, so that it takes the same whether or not there is such an account. */
+const ANSWER_MS = 300
+/** Instead of an account's number: nobody's. */
+const NOBODY = 0
+
+/** A new password for who does not know the old one. */
+export function resetRules(parts: AccountParts) {
+  const { store, passwords, throttle, limits, turn, guessInTurn } = parts
+
+  return {
+    /** Has a link sent to whose e-mail this is, if it is anybody's; that is for the log alone. */
+    async askForReset(
+      db: DbSession,
+      email: string,
+      { network, language }: Visitor
+    ): Promise<{ accountId: number | undefined } | Throttled> {
+      const answerAt = performance.now() + ANSWER_MS
+      const key = emailKey(email)
+      const counted = [subjects.reset(key), subjects.resetFrom(network, limits)] as const
+      // Whatever comes of it counts, as a wrong guess does.
+      const asked = await guessInTurn('reset', `reset ${key}`, () => throttle.guess(db, counted, async () => false))
+      if (typeof asked === 'object') return throttled(asked.waitMs)
+      const account = await findAccount(store, db, email)
+      // Also for nobody, which takes as long, and whoever sends mails leaves out.
+      const about = { accountId: account?.id ?? NOBODY, language }
+      for (const mail of noticesFor(parts, about, [{ kind: 'reset', address: null }])) {
+        await db.repeatable(() => store.mails.add(db, mail))
+      }
+      await sleep(Math.max(0, answerAt - performance.now()))
+      return { accountId: account?.id }
+    },
+
+    /** The operator's way: the token of a link, to be handed over by other means than mail. Undefined when there is no such account. */
+    async makeReset(db: DbSession, email: string): Promise<string | undefined> {
+      const account = await findAccount(store, db, email)
+      return account && makeResetToken(store, db, account.id)
+    },
+
+    /** Whose password a link sets. @see findReset */
+    findReset: (db: DbSession, token: string) => findReset(store, db, token),
+
+    /** Sets the password of the account that the link is for, and forgets the failures of those who did not know it. */
+    async reset(
+      db: DbSession,
+      token: string,
+      password: string,
+      { proofs, language }: Visitor
+    ): Promise<{ accountId: number; ended: number } | ClosedReset | 'unknown'> {
+      const found = await findReset(store, db, token)
+      if (!found || found.closed) return found?.closed ?? 'unknown'
+      const { id: accountId, email } = found.account
+      const hash = await turn('reset', () => passwords.hash(password))
+      const notices = noticesFor(parts, { accountId, language }, [{ kind: 'password', address: email }])
+      const first = async (tx: Db) => {
+        if (!(await store.resets.use(tx, digest(token), Date.now()))) throw new CalledOff('used')
+        for (const { id } of subjectsOf(found.account, proofs)) await store.loginFailures.forget(tx, id)
+      }
+      try {
+        return { accountId, ended: await replacePassword(store, db, { accountId, hash, notices, first }) }
+      } catch (error) {
+        if (!(error instanceof CalledOff)) throw error
+        // The hash's salt is random: where it stands, an earlier try of this very request put it.
+        return (await store.accounts.findPassword(db, accountId)) === hash ? { accountId, ended: 0 } : 'used'
+      }
+    },
+
+    /** The operator's way in: sets a password without the old one and ends all sessions. */
+    async setPassword(db: DbSession, email: string, password: string): Promise<'set' | 'unknown' | FieldError> {
+      const account = await findAccount(store, db, email)
+      if (!account) return 'unknown'
+      const weakness = weaknessOf(password, account)
+      if (weakness) return { key: weakness }
+      const hash = await passwords.hash(password)
+      const first = async (tx: Db) => {
+        if (!account.isAdopted) await store.accounts.setEmailKey(tx, account.id, emailKey(email))
+      }
+      await replacePassword(store, db, { accountId: account.id, hash, first })
+      return 'set'
+    }
+  }
+}

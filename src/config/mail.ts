@@ -1,0 +1,78 @@
+import { hasControl } from '../text.ts'
+import { type EnvReader, quote } from './env-reader.ts'
+
+export interface Mail {
+  server: {
+    host: string
+    port: number
+    /** TLS from the start; otherwise from when the server offers it. */
+    secure: boolean
+    login: { user: string; pass: string } | undefined
+  }
+  from: { name: string; address: string }
+  /** Where people reach the site: mails have links. */
+  site: string
+}
+
+const SERVER = 'smtps://user:password@mail.example or smtp://mail.example:25'
+const FROM = 'as in carrinho <lista@example.org>'
+
+/** How mail is sent; undefined: the site goes without. Mistakes are told to the reader. */
+export function readMail(reader: EnvReader, site: string | undefined): Mail | undefined {
+  const url = reader.text('SMTP_URL')
+  const sender = reader.text('MAIL_FROM')
+  if (url === undefined && sender === undefined) return undefined
+  if (url === undefined) reader.fail(`SMTP_URL: missing, expects ${SERVER}, as MAIL_FROM is set`)
+  if (sender === undefined) reader.fail(`MAIL_FROM: missing, expects whom mails are from, ${FROM}, as SMTP_URL is set`)
+  if (reader.text('PUBLIC_URL') === undefined) {
+    reader.fail(
+      'PUBLIC_URL: missing, expects where people reach the site, as in https://lista.example: mails have links'
+    )
+  }
+  const server = url === undefined ? undefined : readServer(reader, url)
+  const from = sender === undefined ? undefined : readSender(reader, sender)
+  return server && from && site !== undefined ? { server, from, site } : undefined
+}
+
+/** No message repeats what stands after the scheme: any part of it may be the password's. */
+function readServer(reader: EnvReader, raw: string): Mail['server'] | undefined {
+  const fail = (what: string) => {
+    reader.fail(`SMTP_URL: ${what}`)
+    return undefined
+  }
+  const [, scheme = '', rest = ''] = /^(smtps?):\/\/(.*?)\/?$/is.exec(raw) ?? []
+  if (scheme === '') return fail(`begins with neither smtp:// nor smtps://, expects ${SERVER}`)
+  // URL would take what stands after these for something else, and cut a password short without a word.
+  if (/[/?#\\\s]/.test(rest)) {
+    return fail('has a /, ?, #, \\ or space after its scheme, expects special characters as %XX (/ is %2F, # is %23)')
+  }
+  // A scheme of the web's own makes URL check the host.
+  if (!URL.canParse(`http://${rest}`)) {
+    return fail(`is not a valid URL, expects ${SERVER} (special characters in a password as %XX)`)
+  }
+  const url = new URL(`http://${rest}`)
+  let user: string
+  let pass: string
+  try {
+    user = decodeURIComponent(url.username)
+    pass = decodeURIComponent(url.password)
+  } catch {
+    return fail('its user or password holds a % that is not an escape, expects special characters as %XX')
+  }
+  if ((user === '') !== (pass === '')) return fail(`has a user without a password, or the other way, expects ${SERVER}`)
+  const secure = scheme.toLowerCase() === 'smtps'
+  // URL leaves out the web's own default port.
+  const port = url.port === '' && !rest.endsWith(':80') ? (secure ? 465 : 587) : Number(url.port || 80)
+  if (port === 0) return fail('got port 0, expects 1 to 65535')
+  const host = url.hostname.replace(/^\[|\]$/g, '')
+  return { host, port, secure, login: user === '' ? undefined : { user, pass } }
+}
+
+function readSender(reader: EnvReader, raw: string): Mail['from'] | undefined {
+  const [, name = '', address = raw] = /^(.*?)\s*<([^<>]*)>$/s.exec(raw) ?? []
+  if (!hasControl(raw) && /^[^\s@<>,;:"]+@[^\s@<>,;:"]+$/.test(address)) {
+    return { name: name.replace(/^"(.*)"$/, '$1'), address }
+  }
+  reader.fail(`MAIL_FROM: got ${quote(raw)}, expects an address, ${FROM}`)
+  return undefined
+}

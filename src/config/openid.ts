@@ -1,0 +1,51 @@
+import { type EnvReader, quote } from './env-reader.ts'
+
+/** With whom people may sign in, beside their password here. */
+export interface OpenId {
+  /** As the provider writes it: its configuration is below it. */
+  issuer: string
+  clientId: string
+  clientSecret: string
+  /** What the button calls it. */
+  name: string
+  /** Where people reach this site: the provider sends them back there. */
+  siteUrl: string
+}
+
+const MAX_NAME = 40
+
+/** Undefined where none is set up. @param siteUrl PUBLIC_URL; undefined where it is missing, or wrong and told already */
+export function readOpenId(reader: EnvReader, siteUrl: string | undefined): OpenId | undefined {
+  const name = reader.text('OIDC_NAME')
+  if (name !== undefined && (name.length > MAX_NAME || /\p{C}/u.test(name))) {
+    reader.fail(`OIDC_NAME: got ${quote(name)}, expects what people call the provider, up to ${MAX_NAME} characters`)
+  }
+  const issuer = reader.text('OIDC_ISSUER')
+  const clientId = reader.text('OIDC_CLIENT_ID')
+  const clientSecret = reader.text('OIDC_CLIENT_SECRET')
+  const given = { OIDC_ISSUER: issuer, OIDC_CLIENT_ID: clientId, OIDC_CLIENT_SECRET: clientSecret }
+  const names = Object.keys(given)
+  const missing = names.filter(name => given[name as keyof typeof given] === undefined)
+  if (missing.length === names.length) return undefined
+  for (const name of missing) reader.fail(`${name}: missing, expects all of ${names.join(', ')}, or none`)
+  if (reader.text('PUBLIC_URL') === undefined) {
+    reader.fail(
+      'PUBLIC_URL: missing, expects where people reach the site: the provider of OIDC_ISSUER sends them back there'
+    )
+  }
+  const url = issuer === undefined ? undefined : readIssuer(reader, issuer)
+  if (!url || !issuer || !clientId || !clientSecret || !siteUrl) return undefined
+  return { issuer, clientId, clientSecret, name: name ?? url.hostname, siteUrl }
+}
+
+const isThisMachine = (host: string) => /^(localhost|127(\.\d+){3}|\[::1\])$/.test(host)
+
+function readIssuer(reader: EnvReader, issuer: string): URL | undefined {
+  const url = URL.canParse(issuer) ? new URL(issuer) : undefined
+  const isSafe = url?.protocol === 'https:' || (url?.protocol === 'http:' && isThisMachine(url.hostname))
+  if (url && isSafe && !url.username && !url.search && !url.hash) return url
+  // Somebody may have put a password in it.
+  const shown = url?.username ? 'one with a user name' : quote(issuer)
+  reader.fail(`OIDC_ISSUER: got ${shown}, expects the provider's address, as in https://id.example/realms/familia`)
+  return undefined
+}

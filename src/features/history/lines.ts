@@ -1,0 +1,43 @@
+import { type ItemChange, isTouched } from '../../lists/change-detail.ts'
+import type { HistoryEntry } from '../../lists/history.ts'
+
+/** What is ticked within so long after the tick before is of one time in the shop. */
+const PAUSE_MS = 60 * 60_000
+
+/** What a page tells in one line: a change, or several ticks in a row. */
+export interface HistoryLine extends HistoryEntry {
+  /** The number of the earliest of them; `version` is that of the latest. */
+  first: number
+}
+
+const touchedIn = ({ detail }: HistoryEntry): ItemChange[] => detail.items.filter(isTouched)
+
+/** What was so already is no news. */
+const didAnything = (entry: HistoryEntry): boolean => entry.detail.list !== undefined || touchedIn(entry).length > 0
+
+/** Whether a change did nothing but put items into the basket, or nothing but take them out again. */
+const isOneWay = (entry: HistoryEntry, isTicked: boolean): boolean =>
+  entry.kind === 'tick' && touchedIn(entry).every(({ after }) => Boolean(after?.doneAt) === isTicked)
+
+const belongTogether = (later: HistoryEntry, earlier: HistoryEntry): boolean =>
+  [true, false].some(isTicked => isOneWay(later, isTicked) && isOneWay(earlier, isTicked)) &&
+  later.accountId === earlier.accountId &&
+  later.undoneBy === earlier.undoneBy &&
+  later.canUndo === earlier.canUndo &&
+  later.at - earlier.at < PAUSE_MS
+
+/** Changes as people are told of them, the latest first, as they come. */
+export function linesOf(entries: readonly HistoryEntry[]): HistoryLine[] {
+  const lines: HistoryLine[] = []
+  /** The latest change that was read, which is the earliest of its line. */
+  let later: HistoryEntry | undefined
+  for (const entry of entries.filter(didAnything)) {
+    const line = lines.at(-1)
+    if (line && later && belongTogether(later, entry)) {
+      line.first = entry.version
+      line.detail = { items: [...line.detail.items, ...touchedIn(entry)] }
+    } else lines.push({ ...entry, first: entry.version })
+    later = entry
+  }
+  return lines
+}

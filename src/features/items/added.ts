@@ -1,0 +1,105 @@
+import type { FastifyRequest } from 'fastify'
+import { languageOf, translateFor } from '../../http/language.ts'
+import type { Flash, FlashAction } from '../../http/respond.ts'
+import { type Language, type Said, textOf } from '../../i18n/index.ts'
+import type { Additions, Again, Done, NewItem } from '../../lists/items.ts'
+import type { Entry } from '../../lists/quick-entry/line.ts'
+import { addedMessage, type HowWritten } from './added-message.ts'
+import type { ListJson } from './list-json.ts'
+import { anywhere, moreOf, otherReading, type Place } from './offers.ts'
+
+export interface HowAdded extends HowWritten {
+  items: readonly NewItem[]
+  /** What the line may mean instead. */
+  others: readonly Entry[]
+  /** That of the page on which it was written. */
+  shop?: string | undefined
+}
+
+type Result = Done<Additions> | { status: 'again'; again: readonly Again[] }
+
+/** The items that were asked for, as they were completed, and what became of them. */
+function settle(result: Result, { items }: Pick<HowAdded, 'items'>) {
+  const added: Additions = 'items' in result ? result : { items: [], each: items.map(() => -1), again: result.again }
+  const settled = items.map((item, index) => {
+    const { type, thousandths, unit, shop } = added.settled?.[index] ?? item
+    return { ...item, type, thousandths, unit, shop }
+  })
+  return { added, settled }
+}
+
+/** Of each item that was asked for the one on the list that it became, or that was there already. */
+const idsIn = ({ items, each, again = [] }: Additions): (number | null)[] =>
+  each.map((place, index) => items[place]?.id ?? again.find(one => one.index === index)?.item.id ?? null)
+
+/** What became of each item that was asked for, in words. */
+export function addedInWords(result: Result, how: Omit<HowAdded, 'others'>, language: Language): Said {
+  if (result.status === 'already') return { key: 'flash.alreadyAdded', params: { type: how.items[0]?.type ?? '' } }
+  const { added, settled } = settle(result, how)
+  return addedMessage(settled, added, language, how)
+}
+
+/** The answer to an addition: what became of each item, and a button for what else may have been meant. */
+export function tellAdded(request: FastifyRequest, json: ListJson, result: Result, how: HowAdded) {
+  const { base } = request.list
+  const language = languageOf(request)
+  const t = translateFor(request)
+  const message = addedInWords(result, how, language)
+  const { added, settled } = settle(result, how)
+  const ids = idsIn(added)
+  if (result.status === 'already') {
+    const flash: Flash = { kind: 'success', ...message }
+    return {
+      flash,
+      status: 200,
+      json: {
+        status: 'already',
+        message: textOf(t, message),
+        version: result.version,
+        ids,
+        ...json.answeredBy(request)
+      }
+    }
+  }
+  const action = offerFor({ base, language }, added, settled, how)
+  const isDone = 'version' in result
+  const flash: Flash = {
+    kind: isDone ? 'success' : 'info',
+    ...message,
+    ...(isDone && { undo: { path: `${base}/anular`, version: result.version } }),
+    ...(action && { action })
+  }
+  return {
+    flash,
+    status: isDone ? 201 : 200,
+    json: {
+      status: isDone ? 'added' : 'again',
+      message: textOf(t, message),
+      ...(isDone && { version: result.version }),
+      ids,
+      ...json.answeredBy(request)
+    }
+  }
+}
+
+/** There is room for one button: the likeliest. */
+function offerFor(
+  place: Place,
+  { items, again = [] }: Additions,
+  settled: readonly NewItem[],
+  how: HowAdded
+): FlashAction | undefined {
+  if (again.length > 0) return moreOf(place, again)
+  const made = items.filter(({ merged }) => !merged).map(({ id }) => id)
+  if (made.length === 0) return undefined
+  const { items: asked, others, shop = '' } = how
+  if (others.length > 0)
+    return otherReading(
+      place,
+      others.map(one => ({ ...one, shop: one.shop || shop })),
+      made
+    )
+  const [item] = settled
+  const hasUsualShop = settled.length === 1 && asked[0]?.shop === '' && how.shop === undefined && item?.shop !== ''
+  return item && hasUsualShop ? anywhere(place, item, made) : undefined
+}

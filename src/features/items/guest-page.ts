@@ -1,0 +1,111 @@
+import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
+import { notFound } from '../../errors.ts'
+import { type AnyForm, type RawForm, typed } from '../../fields.ts'
+import { pageKey, refuseForm } from '../../http/actions.ts'
+import { fieldsOf } from '../../http/forms.ts'
+import { languageOf, translateFor } from '../../http/language.ts'
+import { linkScope } from '../../http/link-scope.ts'
+import { guestDoor } from '../../http/list-door.ts'
+import { nothingWrong, respond, type Wrong } from '../../http/respond.ts'
+import type { Said } from '../../i18n/index.ts'
+import { newKey } from '../../keys.ts'
+import { quickForm } from '../../lists/item-schema.ts'
+import type { Carts } from '../../lists/items.ts'
+import { readEntries } from '../../lists/quick-entry/entries.ts'
+import type { Sharing } from '../../lists/sharing.ts'
+import { addedInWords } from './added.ts'
+import { alsoRemoved, saveTicks } from './checkboxes.ts'
+import { errorIn, itemsIn } from './entry-text.ts'
+import { filterIn } from './filter.ts'
+import { asShown, type ShownRow, showList } from './shown-list.ts'
+
+/** All of the page is one form: either of its buttons saves the boxes and adds what was written. */
+const guestForm: AnyForm = {
+  fields: quickForm.fields,
+  hidden: ['operation', 'boxes', 'was', 'pagina'],
+  repeated: ['done']
+}
+
+/** What became of the boxes; others may have taken the items off the list meanwhile. */
+function tickedInWords({ asked, missing, message }: { asked: number[]; missing: number[]; message: Said }): Said[] {
+  const count = missing.length
+  if (count < asked.length) return [message, ...(alsoRemoved(missing) ?? [])]
+  return [count === 1 ? { key: 'flash.gone' } : { key: 'flash.goneMany', params: { count } }]
+}
+
+/** A list for whoever has a guest's link: to be read, or to be ticked and added to as well. */
+export async function guestPage(
+  site: FastifyInstance,
+  { carts, sharing }: { carts: Carts; sharing: Sharing }
+): Promise<void> {
+  const addressOf = ({ list }: FastifyRequest, page: number) => (page === 1 ? list.base : `${list.base}?pagina=${page}`)
+
+  const show = async (request: FastifyRequest, reply: FastifyReply, entry: string, wrong: Wrong) => {
+    const { db, list } = request
+    // A guest goes through the shops as the owner does.
+    const view = await carts.view(db, { ...list, actorId: list.ownerId })
+    if (!view) throw notFound()
+    const filter = filterIn(request.method === 'POST' ? fieldsOf(request) : request.query)
+    const { groups, done, page, pages } = showList(view.items, view.ordering, { ...filter, shop: undefined })
+    const shown = (rows: readonly ShownRow[]) => rows.map(row => asShown(row, languageOf(request)))
+    return reply.page('guest', {
+      base: list.base,
+      name: view.list.name || translateFor(request)('guest.title'),
+      isNamed: view.list.name !== '',
+      mayWrite: list.role === 'writer',
+      isGuest: true,
+      groups: groups.map(({ shop, rows }) => ({ shop, rows: shown(rows) })),
+      basket: shown(done),
+      was: done.map(({ item }) => `${item.id}:${item.version}`).join(),
+      pageNumber: page,
+      older: page < pages ? addressOf(request, page + 1) : null,
+      newer: page > 1 ? addressOf(request, page - 1) : null,
+      operation: newKey(),
+      src: addressOf(request, page),
+      entry,
+      ...wrong
+    })
+  }
+
+  /** What was written is added under a key of its own, made of it, so that another text from the same page is another addition. */
+  const add = async (request: FastifyRequest, reply: FastifyReply, fields: RawForm, entry: string) => {
+    const page = (wrong: Wrong) => show(request, reply, entry, wrong)
+    const read = readEntries(entry)
+    if (!read.ok) {
+      const errors = { entry: errorIn(read.errors, translateFor(request)) }
+      return { refused: respond(request, reply, { status: 400, error: 'invalid', errors, page }) }
+    }
+    const items = itemsIn(read)
+    const key = pageKey(fields, 'add', entry)
+    const result = await carts.addWritten(request.db, request.list, items, { key, merge: true, isWritten: true })
+    if (!('items' in result || 'again' in result)) {
+      return { refused: refuseForm(request, reply, result.status, { page, field: 'entry' }) }
+    }
+    return { message: addedInWords(result, { items, isQuick: true, left: read.left }, languageOf(request)) }
+  }
+
+  await site.register(async pages => {
+    await linkScope(pages)
+    guestDoor(pages, sharing)
+
+    pages.get('/p/:token', (request, reply) => show(request, reply, '', nothingWrong))
+
+    const options = { compress: false, config: { form: guestForm, page: '/p/:token' } } as const
+    pages.post('/p/:token', options, async (request, reply) => {
+      const fields = fieldsOf(request)
+      const entry = typed(fields, 'entry')
+      const saved = await saveTicks(carts, request)
+      if (saved && !('message' in saved)) {
+        return refuseForm(request, reply, saved.status, { page: wrong => show(request, reply, entry, wrong) })
+      }
+      const added = entry === '' ? undefined : await add(request, reply, fields, entry)
+      if (added?.refused) return added.refused
+      const said = [...(added?.message ? [added.message] : []), ...(saved ? tickedInWords(saved) : [])]
+      const [first, ...others] = said.flatMap(({ also = [], ...one }) => [one, ...also])
+      return respond(request, reply, {
+        goTo: addressOf(request, filterIn(fields).page),
+        flash: first ? { kind: 'success', ...first, also: others } : { kind: 'info', key: 'flash.nothingTicked' }
+      })
+    })
+  })
+}

@@ -1,0 +1,42 @@
+import type { FastifyInstance } from 'fastify'
+import { badRequest } from '../../errors.ts'
+import { type AnyForm, typed } from '../../fields.ts'
+import { refuseButton } from '../../http/actions.ts'
+import { fieldsOf } from '../../http/forms.ts'
+import { respond } from '../../http/respond.ts'
+import { parseIds } from '../../lists/ids.ts'
+import { type Carts, itemOf } from '../../lists/items.ts'
+import { readEntries } from '../../lists/quick-entry/entries.ts'
+import { tellAdded } from './added.ts'
+import { saveTicksToo } from './checkboxes.ts'
+import { backTo } from './filter.ts'
+import type { ListJson } from './list-json.ts'
+import { OFFERS, offered } from './offers.ts'
+import { rowForm, rowKey } from './row-forms.ts'
+
+const moreForm: AnyForm = { ...rowForm, hidden: [...rowForm.hidden, OFFERS.field] }
+
+/** What the button beside a message adds: more of what is on the list, or what a line meant instead. */
+export function addOffered(pages: FastifyInstance, { carts, json }: { carts: Carts; json: ListJson }): void {
+  const options = { compress: false, config: { form: moreForm, page: `${pages.prefix}/` } } as const
+  pages.post(`/${OFFERS.page}`, options, async (request, reply) => {
+    const { db, list } = request
+    const fields = fieldsOf(request)
+    const value = typed(fields, OFFERS.field)
+    const wanted = offered(value)
+    const insteadOf = parseIds(wanted?.ids)
+    const read = readEntries(wanted?.text ?? '')
+    if (!insteadOf || !read.ok) throw badRequest()
+    const also = await saveTicksToo(carts, request)
+    const items = read.entries.map(itemOf)
+    const result = await carts.addWritten(db, list, items, {
+      ...{ key: rowKey(fields, 'more', value), merge: true, insteadOf },
+      isWritten: insteadOf.length > 0
+    })
+    const goTo = backTo(list, fields)
+    if (!('items' in result || 'again' in result)) return refuseButton(request, reply, result.status, { goTo })
+    const told = tellAdded(request, json, result, { items, isQuick: true, left: [], others: [] })
+    const flash = { ...told.flash, also: [...(told.flash.also ?? []), ...(also ?? [])] }
+    return respond(request, reply, { goTo, ...told, flash })
+  })
+}

@@ -1,0 +1,89 @@
+import type { OutgoingHttpHeaders, ServerResponse } from 'node:http'
+import type { FastifyInstance, FastifyRequest } from 'fastify'
+import type { Tokens } from '../../accounts/tokens/rules.ts'
+import { wantsJson } from '../../http/language.ts'
+import type { Lifecycle } from '../../lifecycle.ts'
+import type { ListVersion, ListWatcher } from '../../lists/watching.ts'
+
+/** So often an event says that the stream is alive: a page gives it up after 8 s of silence (web/shared/list-news.ts), balancers after 20 s. */
+const SIGN_MS = 3000
+/** Then the browser comes again, and it is asked anew who it is. */
+const LIFE_MS = 5 * 60_000
+/** Of one account on this server: one more ends the oldest. */
+const MAX_STREAMS = 20
+
+interface Stream {
+  response: ServerResponse
+  accountId: number
+  endAt: number
+}
+
+interface Parts {
+  lifecycle: Lifecycle
+  tokens: Tokens
+  watcher: ListWatcher
+}
+
+/**
+ * `/eventos`, server-sent events: which list is at which version, and nothing of what is on it. Where a stream is cut on its way,
+ * the same address tells it as JSON.
+ */
+export function liveStream(site: FastifyInstance, { lifecycle, tokens, watcher }: Parts): void {
+  const streams = new Set<Stream>()
+
+  const whoAsks = async ({ account, db, headers }: FastifyRequest): Promise<number | undefined> => {
+    if (account) return account.id
+    const [, token] = /^Bearer +(\S+) *$/i.exec(headers.authorization ?? '') ?? []
+    const caller = token === undefined ? undefined : await tokens.recognise(db, token)
+    return caller && 'account' in caller ? caller.account.id : undefined
+  }
+
+  site.get('/eventos', { compress: false }, async (request, reply) => {
+    const accountId = await whoAsks(request)
+    reply.header('cache-control', 'no-store')
+    // Browsers do not come again after any status but 200.
+    if (accountId === undefined) return reply.status(401).send({ error: 'unauthenticated' })
+    if (wantsJson(request)) return { lists: await watcher.versions(request.db, accountId) }
+
+    // nginx would collect it.
+    reply.headers({ 'content-type': 'text/event-stream; charset=utf-8', 'x-accel-buffering': 'no' })
+    reply.hijack()
+    const response = reply.raw
+    response.writeHead(200, reply.getHeaders() as OutgoingHttpHeaders)
+    // Servers that end together are not come back to together.
+    response.write(`retry: ${Math.round(200 + Math.random() * 800)}\n\n`)
+    const stream = { response, accountId, endAt: performance.now() + LIFE_MS * (0.8 + Math.random() * 0.4) }
+    const own = [...streams].filter(one => one.accountId === accountId)
+    if (own.length >= MAX_STREAMS) own[0]?.response.end()
+    streams.add(stream)
+    let isReady = false
+    const stop = watcher.watch(accountId, news => {
+      // A list that is not among the first ones is not there for this account.
+      response.write(news.map(asEvent).join('') + (isReady ? '' : asSign('ready')))
+      isReady = true
+    })
+    response.once('close', () => {
+      streams.delete(stream)
+      stop()
+    })
+  })
+
+  const timer = setInterval(() => {
+    const now = performance.now()
+    for (const stream of streams) {
+      if (lifecycle.isDraining || stream.endAt <= now) stream.response.end()
+      else stream.response.write(asSign('alive'))
+    }
+  }, SIGN_MS)
+  timer.unref()
+  site.addHook('preClose', done => {
+    clearInterval(timer)
+    watcher.stop()
+    for (const { response } of streams) response.end()
+    done()
+  })
+}
+
+/** Browsers drop an event without data. */
+const asSign = (event: string): string => `event: ${event}\ndata: 1\n\n`
+const asEvent = (news: ListVersion): string => `event: list\ndata: ${JSON.stringify(news)}\n\n`

@@ -1,0 +1,92 @@
+import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
+import type { Accounts } from '../../accounts/accounts.ts'
+import { checkPasswordChoice, choiceForm, confirmationForm } from '../../accounts/schema.ts'
+import { fieldsOf } from '../../http/forms.ts'
+import { rememberBrowser, visitorOf } from '../../http/known-browser.ts'
+import { getAccount } from '../../http/members.ts'
+import { refusePassword } from '../../http/refused-attempts.ts'
+import { nothingWrong, respond, type Wrong } from '../../http/respond.ts'
+import { logSecurity } from '../../http/security-log.ts'
+import { sessionHere, signIn } from '../../http/session.ts'
+import { ACCOUNT_PAGE, type OpenIdParts, sendToProvider } from './visit.ts'
+
+/** Whether somebody's account is joined to the provider; and its first password, where it was made by that. */
+export function openIdAccountPage(
+  members: FastifyInstance,
+  { accounts, ...parts }: OpenIdParts & { accounts: Accounts }
+): void {
+  const { cookie, name } = parts
+
+  /** Whether they have just shown the provider who they are, in this session. */
+  const mayChoose = (request: FastifyRequest): boolean => {
+    const kept = cookie.read(request)?.kept
+    return kept?.step === 'shown' && kept.session === request.sessionBinding()
+  }
+
+  const show = async (request: FastifyRequest, reply: FastifyReply, wrong: Wrong) => {
+    const { id } = getAccount(request)
+    return reply.page('openid', {
+      isJoined: await accounts.isJoinedToOpenId(request.db, id),
+      lacksPassword: !(await accounts.hasPassword(request.db, id)),
+      mayChoose: mayChoose(request),
+      choice: choiceForm.fields,
+      fields: confirmationForm.fields,
+      ...wrong
+    })
+  }
+
+  const formFor = (request: FastifyRequest, reply: FastifyReply) => ({
+    error: 'account',
+    page: (wrong: Wrong) => show(request, reply, wrong)
+  })
+
+  members.get(ACCOUNT_PAGE, (request, reply) =>
+    respond(request, reply, { page: () => show(request, reply, nothingWrong) })
+  )
+
+  members.get(`${ACCOUNT_PAGE}/entrar`, (request, reply) =>
+    sendToProvider(request, reply, parts, {
+      next: ACCOUNT_PAGE,
+      back: ACCOUNT_PAGE,
+      accountId: getAccount(request).id
+    })
+  )
+
+  members.post(ACCOUNT_PAGE, { config: { form: confirmationForm, page: ACCOUNT_PAGE } }, async (request, reply) => {
+    const form = formFor(request, reply)
+    const checked = confirmationForm.check(fieldsOf(request))
+    if (!checked.ok) return respond(request, reply, { ...form, status: 400, errors: checked.errors })
+    const { id } = getAccount(request)
+    const confirmed = await accounts.confirm(request.db, id, checked.value.current)
+    if (confirmed !== 'right') return refusePassword(request, reply, confirmed, form)
+    await accounts.partFromOpenId(request.db, id)
+    logSecurity(request, 'openid.parted')
+    return respond(request, reply, {
+      goTo: ACCOUNT_PAGE,
+      flash: { kind: 'success', key: 'flash.openidParted', params: { name } }
+    })
+  })
+
+  const options = { config: { form: choiceForm, page: ACCOUNT_PAGE } }
+  members.post(`${ACCOUNT_PAGE}/palavra-passe`, options, async (request, reply) => {
+    const account = getAccount(request)
+    // The page says what has to be done first.
+    if (!mayChoose(request)) return reply.redirect(ACCOUNT_PAGE, 303)
+    const form = formFor(request, reply)
+    const checked = checkPasswordChoice(fieldsOf(request), account)
+    if (!checked.ok) return respond(request, reply, { ...form, status: 400, errors: checked.errors })
+    const result = await accounts.choosePassword(
+      request.db,
+      account.id,
+      checked.value,
+      sessionHere(request),
+      visitorOf(request)
+    )
+    if (!result) return reply.redirect(ACCOUNT_PAGE, 303)
+    await signIn(request, account)
+    rememberBrowser(request, reply, { account, mark: result.mark })
+    cookie.forget(reply)
+    logSecurity(request, 'password.changed', { ended: result.ended })
+    return respond(request, reply, { goTo: ACCOUNT_PAGE, flash: { kind: 'success', key: 'flash.passwordChosen' } })
+  })
+}

@@ -1,0 +1,181 @@
+import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
+import type { Accounts } from '../../accounts/accounts.ts'
+import type { Account } from '../../accounts/recognition.ts'
+import { confirmationForm, identityFrom } from '../../accounts/schema.ts'
+import type { RawForm } from '../../fields.ts'
+import { fieldsOf } from '../../http/forms.ts'
+import { rememberBrowser, visitorOf } from '../../http/known-browser.ts'
+import { languageOf } from '../../http/language.ts'
+import { linkScope } from '../../http/link-scope.ts'
+import { afterLogin } from '../../http/list-door.ts'
+import { safeNext } from '../../http/members.ts'
+import { askToWait } from '../../http/refused-attempts.ts'
+import { nothingWrong, respond, type Wrong } from '../../http/respond.ts'
+import { logSecurity } from '../../http/security-log.ts'
+import { signIn } from '../../http/session.ts'
+import type { signupDoor } from '../../http/signup-door.ts'
+import { formatDuration } from '../../i18n/index.ts'
+import type { Person } from './provider.ts'
+import { ACCOUNT_PAGE, CALLBACK, loginPath, type OpenIdParts, sendToProvider, tell, tellFailure } from './visit.ts'
+
+const JOIN = '/login/openid/join'
+
+interface Parts extends OpenIdParts {
+  accounts: Accounts
+  maySignUp: ReturnType<typeof signupDoor>
+}
+
+/** The way to the provider and back, and the password that joins an account to it. */
+export async function openIdLogin(site: FastifyInstance, parts: Parts): Promise<void> {
+  const { provider, cookie, name, accounts, maySignUp } = parts
+
+  /** Who was never here by the provider: has an account, gets one, or is told why not. */
+  const receive = async (request: FastifyRequest, reply: FastifyReply, person: Person, next: string) => {
+    const { db } = request
+    const back = loginPath(next)
+    const identity = identityFrom(person.name, person.email)
+    if (!identity) return tell(request, reply, back, 'openid.noEmail', { name })
+    const { email } = identity
+    if (person.isVerified && (await accounts.find(db, email))) {
+      cookie.keep(reply, { step: 'joining', login: loginOf(person), email, next })
+      return reply.redirect(JOIN, 303)
+    }
+    if (!(await maySignUp(request, next))) {
+      logSecurity(request, 'signup.closed')
+      return tell(request, reply, back, 'openid.closed', { name })
+    }
+    const made = await accounts.signUpByOpenId(db, loginOf(person), identity, visitorOf(request))
+    if (made === 'taken') {
+      logSecurity(request, 'signup.taken')
+      return tell(request, reply, back, 'openid.unverified', { name })
+    }
+    if ('waitSeconds' in made) {
+      logSecurity(request, 'signup.throttled', made)
+      const wait = formatDuration(languageOf(request), made.waitSeconds)
+      return tell(request, reply, back, 'signup.throttled', { wait })
+    }
+    await signIn(request, made)
+    logSecurity(request, 'signup', { by: 'openid' })
+    return respond(request, reply, {
+      goTo: next,
+      flash: { kind: 'success', key: 'flash.signedUp', params: { name: made.name } }
+    })
+  }
+
+  /** Who was signed in already, and went there from the own account's page: `asked` says whose that was, and when. */
+  const returnToAccount = async (
+    request: FastifyRequest,
+    reply: FastifyReply,
+    person: Person,
+    known: Account | undefined,
+    asked: { accountId: number; since: number }
+  ) => {
+    const { account } = request
+    if (account?.id !== asked.accountId) return tell(request, reply, loginPath(ACCOUNT_PAGE), 'openid.stale', { name })
+    if (known && known.id !== account.id) {
+      return tell(request, reply, ACCOUNT_PAGE, 'openid.others', { name })
+    }
+    if (!known) {
+      cookie.keep(reply, { step: 'joining', login: loginOf(person), email: account.email, next: ACCOUNT_PAGE })
+      return reply.redirect(JOIN, 303)
+    }
+    // The provider let them through, as it knew them still: whoever sits at their browser could do the same.
+    if (person.shownAt !== undefined && person.shownAt < asked.since - CLOCKS_MS) {
+      return tell(request, reply, ACCOUNT_PAGE, 'openid.stale', { name })
+    }
+    cookie.keep(reply, { step: 'shown', session: request.sessionBinding() })
+    return reply.redirect(ACCOUNT_PAGE, 303)
+  }
+
+  await site.register(async pages => {
+    await linkScope(pages)
+
+    pages.get<{ Querystring: RawForm }>('/login/openid', async (request, reply) => {
+      const next = safeNext(request.query.next)
+      if (request.account) return reply.redirect(next, 302)
+      return sendToProvider(request, reply, parts, { next, back: loginPath(next) })
+    })
+
+    pages.get(CALLBACK, async (request, reply) => {
+      // The answer is good for one visit: not for one that cannot end well.
+      if (request.outage) throw request.outage
+      const asked = cookie.read(request)
+      if (asked?.kept.step !== 'asked') {
+        // Somebody who is in already, and went back to this address.
+        if (request.account) return reply.redirect(safeNext(undefined), 302)
+        return tell(request, reply, '/login', 'openid.stale', { name })
+      }
+      const { question, next, accountId } = asked.kept
+      cookie.forget(reply)
+      let person: Person
+      try {
+        person = await provider.recognise(request.url.split('?')[1] ?? '', question)
+      } catch (error) {
+        return tellFailure(request, reply, name, accountId === undefined ? loginPath(next) : ACCOUNT_PAGE, error)
+      }
+      // What has passed was the provider's time.
+      request.db.renew()
+      const known = await accounts.findByOpenId(request.db, loginOf(person), person.email)
+      if (accountId !== undefined) {
+        return returnToAccount(request, reply, person, known, { accountId, since: asked.since })
+      }
+      if (!known) return receive(request, reply, person, next)
+      await signIn(request, known)
+      logSecurity(request, 'login', { by: 'openid' })
+      return respond(request, reply, { goTo: afterLogin(request, known.id, next) })
+    })
+
+    const showJoining = (reply: FastifyReply, email: string, wrong: Wrong) =>
+      reply.page('openid-join', { email, fields: confirmationForm.fields, ...wrong })
+
+    const joiningIn = (request: FastifyRequest) => {
+      const kept = cookie.read(request)?.kept
+      return kept?.step === 'joining' ? kept : undefined
+    }
+
+    pages.get(JOIN, async (request, reply) => {
+      const joining = joiningIn(request)
+      if (!joining) return tell(request, reply, '/login', 'openid.stale', { name })
+      return respond(request, reply, { page: () => showJoining(reply, joining.email, nothingWrong) })
+    })
+
+    pages.post(JOIN, { config: { form: confirmationForm } }, async (request, reply) => {
+      const joining = joiningIn(request)
+      if (!joining) return tell(request, reply, '/login', 'openid.stale', { name })
+      const { login, email, next } = joining
+      const form = { error: 'login', page: (wrong: Wrong) => showJoining(reply, email, wrong) }
+      const checked = confirmationForm.check(fieldsOf(request))
+      if (!checked.ok) return respond(request, reply, { ...form, status: 400, errors: checked.errors })
+
+      const password = checked.value.current
+      const result = await accounts.logIn(request.db, { email, password }, visitorOf(request))
+      if ('waitSeconds' in result) {
+        const { waitSeconds, accountId = null } = result
+        logSecurity(request, 'login.throttled', { account: accountId, waitSeconds })
+        return askToWait(request, reply, result, 'login.throttled', form)
+      }
+      if ('failed' in result) {
+        logSecurity(request, 'login.failed', { account: result.accountId ?? null })
+        return respond(request, reply, { ...form, status: 401, errors: { password: { key: 'field.passwordWrong' } } })
+      }
+      const { account } = result
+      cookie.forget(reply)
+      if (!(await accounts.joinOpenId(request.db, account.id, login))) {
+        return tell(request, reply, loginPath(next), 'openid.others', { name })
+      }
+      await signIn(request, account)
+      rememberBrowser(request, reply, result)
+      logSecurity(request, 'login')
+      logSecurity(request, 'openid.joined')
+      return respond(request, reply, {
+        goTo: afterLogin(request, account.id, next),
+        flash: { kind: 'success', key: 'flash.openidJoined', params: { name } }
+      })
+    })
+  })
+}
+
+/** Clocks of the provider and of our servers differ. */
+const CLOCKS_MS = 60_000
+
+const loginOf = ({ issuer, subject }: Person) => ({ issuer, subject })

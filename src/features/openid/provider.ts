@@ -1,0 +1,167 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import type * as Client from 'openid-client'
+import type { OpenId } from '../../config/openid.ts'
+
+/** What the answer is checked with: kept by the browser, as any web server may get it. */
+export interface Question {
+  state: string
+  nonce: string
+  /** Of PKCE: with it alone the answer's code is worth anything. */
+  verifier: string
+}
+
+/** Who somebody is at the provider. */
+export interface Person {
+  issuer: string
+  subject: string
+  /** Undefined where the provider does not tell. */
+  email: string | undefined
+  /** Whether the provider has seen that they get what is sent there. */
+  isVerified: boolean
+  name: string | undefined
+  /** When they showed the provider who they are, in milliseconds since 1970, where it tells. */
+  shownAt: number | undefined
+}
+
+/** Why nobody is signed in. `cancelled`: they did not want to; `stale`: the answer is no longer good for anything. */
+type NotSignedIn = 'away' | 'cancelled' | 'stale'
+
+/** It could not be asked, or answered wrongly. The message is for the operator, and tells of nobody. */
+export class ProviderError extends Error {
+  readonly outcome: NotSignedIn
+
+  constructor(outcome: NotSignedIn, cause: unknown) {
+    super(describe(cause))
+    this.outcome = outcome
+  }
+}
+
+/** All that one request waits for the provider: with the database's time it is less than balancers wait for an answer. */
+const PATIENCE_S = 5
+/** Its configuration is asked for again after that. */
+const KNOWN_MS = 60 * 60_000
+
+export type Provider = ReturnType<typeof openIdProvider>
+
+/** @param redirectUri where it sends people back to */
+export function openIdProvider({ issuer, clientId, clientSecret }: OpenId, redirectUri: string) {
+  let known: { configuration: Promise<Client.Configuration>; until: number } | undefined
+
+  const discover = async (): Promise<Client.Configuration> => {
+    const client = await load()
+    const { protocol } = new URL(issuer)
+    // What a client uses that was registered without naming a method.
+    const authenticate: Client.ClientAuth = (server, ...rest) => {
+      const methods = server.token_endpoint_auth_methods_supported ?? ['client_secret_basic']
+      const isBasic = methods.includes('client_secret_basic')
+      return (isBasic ? client.ClientSecretBasic : client.ClientSecretPost)(clientSecret)(server, ...rest)
+    }
+    return client.discovery(new URL(issuer), clientId, clientSecret, authenticate, {
+      timeout: PATIENCE_S,
+      execute: [client.enableNonRepudiationChecks, ...(protocol === 'http:' ? [client.allowInsecureRequests] : [])]
+    })
+  }
+
+  /** Whoever comes meanwhile waits for the same answer; one that failed is forgotten. */
+  const configuration = (): Promise<Client.Configuration> => {
+    if (known && performance.now() < known.until) return known.configuration
+    const asked = { configuration: discover(), until: performance.now() + KNOWN_MS }
+    known = asked
+    asked.configuration.catch(() => {
+      if (known === asked) known = undefined
+    })
+    return asked.configuration
+  }
+
+  return {
+    /**
+     * Where to send somebody, and what to keep until they are back.
+     * @param afresh they are to show who they are, though the provider may know them still
+     * @throws ProviderError
+     */
+    ask: (afresh: boolean): Promise<{ url: URL; question: Question }> =>
+      inTime(async () => {
+        const [client, provider] = await Promise.all([load(), configuration()])
+        const question = {
+          state: client.randomState(),
+          nonce: client.randomNonce(),
+          verifier: client.randomPKCECodeVerifier()
+        }
+        const url = client.buildAuthorizationUrl(provider, {
+          redirect_uri: redirectUri,
+          scope: 'openid email profile',
+          state: question.state,
+          nonce: question.nonce,
+          code_challenge: await client.calculatePKCECodeChallenge(question.verifier),
+          code_challenge_method: 'S256',
+          ...(afresh && { prompt: 'login', max_age: '0' })
+        })
+        return { url, question }
+      }),
+
+    /**
+     * Who came back, by the query of the address that they came to.
+     * @throws ProviderError
+     */
+    recognise: (query: string, { state, nonce, verifier }: Question): Promise<Person> =>
+      inTime(async () => {
+        const url = new URL(redirectUri)
+        url.search = query
+        if (url.searchParams.get('state') !== state) throw new ProviderError('stale', new Error('another state'))
+        const [client, provider] = await Promise.all([load(), configuration()])
+        const tokens = await client.authorizationCodeGrant(provider, url, {
+          expectedState: state,
+          expectedNonce: nonce,
+          pkceCodeVerifier: verifier
+        })
+        const claims = tokens.claims()
+        if (!claims) throw new Error('the provider sent no ID token')
+        // Many tell of an e-mail only where they are asked for it.
+        const told =
+          claims.email === undefined ? await client.fetchUserInfo(provider, tokens.access_token, claims.sub) : claims
+        return {
+          issuer: claims.iss,
+          subject: claims.sub,
+          email: textOf(told.email),
+          // Some write it as a text.
+          isVerified: String(told.email_verified) === 'true',
+          name: textOf(told.name) ?? textOf(told.preferred_username),
+          shownAt: claims.auth_time === undefined ? undefined : claims.auth_time * 1000
+        }
+      })
+  }
+}
+
+/** What is not done in time goes on, for whoever comes next. @throws ProviderError */
+async function inTime<R>(work: () => Promise<R>): Promise<R> {
+  const ended = new AbortController()
+  const patience = sleep(PATIENCE_S * 1000, undefined, { signal: ended.signal }).then(() => {
+    throw new Error(`no answer within ${PATIENCE_S} s`)
+  })
+  try {
+    return await Promise.race([work(), patience])
+  } catch (error) {
+    throw error instanceof ProviderError ? error : new ProviderError(outcomeOf(error), error)
+  } finally {
+    ended.abort()
+  }
+}
+
+/** When it is first needed: most sites have no provider. */
+const load = (): Promise<typeof Client> => import('openid-client')
+
+const textOf = (claim: unknown): string | undefined => (typeof claim === 'string' && claim !== '' ? claim : undefined)
+
+/** By the codes of RFC 6749. */
+function outcomeOf(error: unknown): NotSignedIn {
+  const { error: code } = error as { error?: unknown }
+  if (code === 'access_denied') return 'cancelled'
+  return code === 'invalid_grant' ? 'stale' : 'away'
+}
+
+/** Codes and our library's messages alone: what the provider describes may be somebody. */
+function describe(error: unknown): string {
+  const { code, error: said, message, cause } = error as Record<string, unknown>
+  const own = [code, said, message].filter(part => typeof part === 'string').join(': ')
+  return (cause instanceof Error ? `${own}: ${describe(cause)}` : own).slice(0, 300)
+}

@@ -1,0 +1,37 @@
+import type { Texts } from '../../i18n/catalogue.ts'
+import type { openid as pt } from './texts.pt.ts'
+
+export const openid: Texts<typeof pt> = {
+  'openid.enter': 'Entrar con {name}',
+  'openid.enterAgain': 'Entrar otra vez con {name}',
+  'openid.cancelled': 'No has llegado a entrar con {name}. Inténtalo otra vez, o entra con la contraseña.',
+  'openid.stale': 'El intento de entrar con {name} ya no es válido. Inténtalo otra vez.',
+  'openid.away': 'Ahora no se puede entrar con {name}. Entra con la contraseña, o inténtalo más tarde.',
+  'openid.noEmail':
+    '{name} no ha dicho tu correo, que hace falta para tener una cuenta. Habla con quien gestiona este sitio.',
+  'openid.unverified':
+    'Ya existe una cuenta con tu correo, pero {name} no confirma que sea tuyo. Entra con la contraseña y conecta {name} en «Cuenta».',
+  'openid.closed':
+    'Aquí no se crean cuentas nuevas. Si ya tienes una, entra con la contraseña. Si no, pídela a quien gestiona este sitio.',
+  'openid.others': 'Con ese usuario de {name} ya se entra en otra cuenta.',
+  'openid.join.title': 'Conectar {name} a tu cuenta',
+  'openid.join.text':
+    'Ya existe una cuenta con el correo {email}. Escribe su contraseña, solo esta vez: después entras también con {name}.',
+  'openid.join.submit': 'Conectar y entrar',
+  'openid.join.other': 'Entrar de otra manera',
+  'openid.state.joined': 'Conectado a tu cuenta',
+  'openid.state.apart': 'No está conectado a tu cuenta',
+  'openid.joined': 'Puedes entrar con {name} o con la contraseña.',
+  'openid.apart': 'Conecta {name} a tu cuenta, y ya no tienes que escribir la contraseña para entrar.',
+  'openid.join': 'Conectar {name}',
+  'openid.part': 'Desconectar {name}',
+  'openid.noPassword': 'Para esto hace falta la contraseña de tu cuenta, que todavía no tiene ninguna.',
+  'openid.choose': 'Elegir una contraseña',
+  'openid.choose.first':
+    'Tu cuenta todavía no tiene contraseña: solo entras con {name}. Para elegir una, entra primero otra vez con {name}.',
+  'openid.choose.now': 'Elige ahora la contraseña. Con ella entras también cuando {name} no responde.',
+  'openid.choose.submit': 'Guardar la contraseña',
+  'flash.openidJoined': 'Desde ahora entras también con {name}.',
+  'flash.openidParted': '{name} ya no está conectado a tu cuenta. Entra con la contraseña.',
+  'flash.passwordChosen': 'La contraseña está guardada.'
+}

@@ -1,0 +1,73 @@
+import type { FastifyReply, FastifyRequest } from 'fastify'
+import type { Config } from '../../config/config.ts'
+import { isForeign } from '../../http/csrf.ts'
+import { respond } from '../../http/respond.ts'
+import { logSecurity } from '../../http/security-log.ts'
+import type { MessageKey, Params } from '../../i18n/index.ts'
+import { type OpenIdCookie, openIdCookie } from './kept.ts'
+import { openIdProvider, type Provider, ProviderError } from './provider.ts'
+
+/** Where the provider sends people back to, as its operator writes it down there. */
+export const CALLBACK = '/login/openid/callback'
+export const ACCOUNT_PAGE = '/conta/openid'
+
+/** What all pages of it share. */
+export interface OpenIdParts {
+  provider: Provider
+  cookie: OpenIdCookie
+  /** What people call the provider. */
+  name: string
+}
+
+/** Undefined where people sign in with a password only. */
+export const openIdParts = ({ openId, sessionSecrets }: Config): OpenIdParts | undefined =>
+  openId && {
+    provider: openIdProvider(openId, openId.siteUrl + CALLBACK),
+    cookie: openIdCookie(sessionSecrets),
+    name: openId.name
+  }
+
+export const loginPath = (next: string): string => `/login?next=${encodeURIComponent(next)}`
+
+/**
+ * Sends somebody to the provider. What does not work is told on the page `back`, where there is another way in.
+ * @param accountId who is signed in and comes back to the own account
+ */
+export async function sendToProvider(
+  request: FastifyRequest,
+  reply: FastifyReply,
+  { provider, cookie, name }: OpenIdParts,
+  { next, back, accountId }: { next: string; back: string; accountId?: number }
+): Promise<unknown> {
+  // A link on another site signs nobody in: it ends where our own button is.
+  if (isForeign(request)) return reply.redirect(back, 302)
+  try {
+    const { url, question } = await provider.ask(accountId !== undefined)
+    cookie.keep(reply, { step: 'asked', question, next, ...(accountId !== undefined && { accountId }) })
+    return reply.redirect(url.href, 302)
+  } catch (error) {
+    return tellFailure(request, reply, name, back, error)
+  }
+}
+
+/** @throws what is not the provider's */
+export function tellFailure(
+  request: FastifyRequest,
+  reply: FastifyReply,
+  name: string,
+  back: string,
+  error: unknown
+): unknown {
+  if (!(error instanceof ProviderError)) throw error
+  logSecurity(request, 'openid.failed', { why: error.message })
+  return tell(request, reply, back, `openid.${error.outcome}`, { name })
+}
+
+/** Why somebody does not get in, said on another page: this address is good for one visit. */
+export const tell = (
+  request: FastifyRequest,
+  reply: FastifyReply,
+  goTo: string,
+  key: MessageKey,
+  params: Params
+): unknown => respond(request, reply, { goTo, flash: { kind: 'error', key, params } })

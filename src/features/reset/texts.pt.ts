@@ -1,0 +1,22 @@
+export const reset = {
+  'forgotten.title': 'Esqueceu-se da palavra-passe?',
+  'forgotten.text':
+    'Escreva o e-mail com que entra aqui. Enviamos-lhe uma ligação para escolher uma palavra-passe nova.',
+  'forgotten.ask': 'Peça a quem gere este site uma ligação para escolher uma palavra-passe nova.',
+  'forgotten.submit': 'Enviar a ligação',
+  'forgotten.throttled': 'Foram pedidas demasiadas ligações. Espere {wait} e tente outra vez.',
+  'forgotten.sent.title': 'Veja o seu e-mail',
+  'forgotten.sent.text':
+    'Se há uma conta com o e-mail que escreveu, a ligação vai a caminho. Serve uma vez, durante uma hora.',
+  'forgotten.sent.late':
+    'Ao fim de uns minutos não chegou? Procure no correio não solicitado (spam), ou peça outra com o e-mail com que entra aqui.',
+  'forgotten.again': 'Pedir outra ligação',
+  'reset.title': 'Escolha uma palavra-passe nova',
+  'reset.text': 'Para a conta de {email}. Nos aparelhos ligados à conta, tem de entrar outra vez.',
+  'reset.submit': 'Guardar a palavra-passe',
+  'reset.used':
+    'Já foi usada, ou a palavra-passe mudou entretanto. Entre com a palavra-passe nova, ou peça outra ligação.',
+  'reset.expired': 'Passou do prazo: serve durante uma hora. Peça outra e abra-a logo que chegue.',
+  'reset.unknown': 'Não está completa, ou já é antiga. Abra-a outra vez a partir do e-mail, ou peça outra.',
+  'flash.passwordReset': 'A palavra-passe foi mudada. Entre com a nova.'
+} as const

@@ -1,0 +1,65 @@
+import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
+import { notFound } from '../../errors.ts'
+import { pageKey, refuseForm } from '../../http/actions.ts'
+import { fieldsOf } from '../../http/forms.ts'
+import { linkScope } from '../../http/link-scope.ts'
+import { nameOfList } from '../../http/list-door.ts'
+import { sendToLogin } from '../../http/members.ts'
+import { nothingWrong, respond, type Wrong } from '../../http/respond.ts'
+import { logSecurity } from '../../http/security-log.ts'
+import { newKey } from '../../keys.ts'
+import type { Invitation, Sharing } from '../../lists/sharing.ts'
+import { sharingButtons } from './forms.ts'
+
+/** What a link invites to, for whoever has it, and the button that accepts. */
+export async function invitationPage(
+  site: FastifyInstance,
+  { sharing, isSignupOpen }: { sharing: Sharing; isSignupOpen: boolean }
+): Promise<void> {
+  await site.register(async pages => {
+    await linkScope(pages)
+
+    const find = async (request: FastifyRequest): Promise<{ token: string; invitation: Invitation }> => {
+      const { token } = request.params as { token: string }
+      const invitation = await sharing.findInvitation(request.db, token)
+      if (!invitation) throw notFound()
+      return { token, invitation }
+    }
+
+    const show = async (request: FastifyRequest, reply: FastifyReply, wrong: Wrong) => {
+      const { token, invitation } = await find(request)
+      const { account, db } = request
+      const { owner, list, role, closed } = invitation
+      const isMember = account ? await sharing.isMember(db, invitation, account.id) : false
+      return reply.page('invited', {
+        ...{ owner, role, token, isMember, isSignupOpen, closed: closed ?? null },
+        name: nameOfList(request, { name: list, isFirst: false, owner }),
+        base: `/listas/${invitation.listId}`,
+        operation: newKey(),
+        ...wrong
+      })
+    }
+
+    pages.get('/convite/:token', (request, reply) =>
+      respond(request, reply, { page: () => show(request, reply, nothingWrong) })
+    )
+
+    const options = { compress: false, config: { form: sharingButtons } } as const
+    pages.post('/convite/:token', options, async (request, reply) => {
+      const { account, db } = request
+      const { token, invitation } = await find(request)
+      if (!account) return sendToLogin(request, reply)
+      const result = await sharing.accept(db, account.id, token, pageKey(fieldsOf(request), 'accept'))
+      if (!('listId' in result)) {
+        return refuseForm(request, reply, result.status, { page: wrong => show(request, reply, wrong) })
+      }
+      if (result.status === 'done') logSecurity(request, 'invitation.accepted', { list: result.listId })
+      const { listId } = result
+      return respond(request, reply, {
+        goTo: `/listas/${listId}/`,
+        flash: { kind: 'success', key: 'flash.joined', params: { owner: invitation.owner } },
+        json: { status: result.status, id: listId }
+      })
+    })
+  })
+}

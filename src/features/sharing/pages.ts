@@ -1,0 +1,147 @@
+import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
+import { renderSVG } from 'uqr'
+import type { Config } from '../../config/config.ts'
+import { badRequest, notFound } from '../../errors.ts'
+import { typed } from '../../fields.ts'
+import { pageKey, refuseButton, refuseForm } from '../../http/actions.ts'
+import { fieldsOf } from '../../http/forms.ts'
+import { nameOfList } from '../../http/list-door.ts'
+import { getAccount } from '../../http/members.ts'
+import { nothingWrong, respond, type Wrong } from '../../http/respond.ts'
+import { logSecurity } from '../../http/security-log.ts'
+import { siteAddress } from '../../http/site-address.ts'
+import { newKey } from '../../keys.ts'
+import { parseId } from '../../lists/ids.ts'
+import type { Lists } from '../../lists/lists.ts'
+import type { Sharing } from '../../lists/sharing.ts'
+import { GUEST_TERMS, inviteForm, isMemberRole, sharingButtons, TERMS } from './forms.ts'
+
+interface Parts {
+  config: Config
+  lists: Lists
+  sharing: Sharing
+}
+
+/** Who uses a list: the owner invites, changes what somebody may do, and hands the list over; everybody else may leave. */
+export function sharingPage(pages: FastifyInstance, { config, lists, sharing }: Parts): void {
+  const page = `${pages.prefix}/`
+
+  const read = async (request: FastifyRequest) => {
+    const { db, list } = request
+    const info = await lists.find(db, list)
+    if (!info) throw notFound()
+    const isOwner = list.role === 'owner'
+    return {
+      base: list.base,
+      name: nameOfList(request, info),
+      role: list.role,
+      people: (await sharing.people(db, list)) ?? [],
+      invitations: isOwner ? await sharing.invitations(db, list) : []
+    }
+  }
+
+  const show = async (request: FastifyRequest, reply: FastifyReply, wrong: Wrong) =>
+    reply.page('sharing', {
+      ...(await read(request)),
+      me: getAccount(request).id,
+      terms: TERMS,
+      guestTerms: GUEST_TERMS,
+      operation: newKey(),
+      ...wrong
+    })
+
+  pages.get('/partilhar', (request, reply) =>
+    respond(request, reply, { json: () => read(request), page: () => show(request, reply, nothingWrong) })
+  )
+
+  const forOwner = { compress: false, config: { form: sharingButtons, page, needs: 'owner' } } as const
+
+  pages.post(
+    '/partilhar',
+    { ...forOwner, config: { form: inviteForm, page, needs: 'owner' } },
+    async (request, reply) => {
+      const fields = fieldsOf(request)
+      const role = typed(fields, 'role') || 'writer'
+      const isGuest = typed(fields, 'guest') === '1'
+      const terms: readonly number[] = isGuest ? GUEST_TERMS : TERMS
+      const days = Number(typed(fields, 'days') || terms[0])
+      if (!isMemberRole(role) || !terms.includes(days)) throw badRequest()
+      const wanted = { role, days, isReusable: typed(fields, 'many') === '1', isGuest }
+      const { db, list } = request
+      const made = await sharing.invite(db, list, wanted, typed(fields, 'operation') || undefined)
+      if (!('token' in made)) {
+        const field = isGuest ? 'guest' : 'invite'
+        return refuseForm(request, reply, made.status, { field, page: wrong => show(request, reply, wrong) })
+      }
+      logSecurity(request, isGuest ? 'guest.linked' : 'invitation.made', { role })
+      const url = `${siteAddress(config, request)}/${isGuest ? 'p' : 'convite'}/${made.token}`
+      const { name, base } = await read(request)
+      // The only page that shows the link: no redirect, which would have to carry it along.
+      return respond(request, reply, {
+        json: () => ({ id: made.id, url }),
+        page: () => reply.page('invitation', { name, base, url, code: codeOf(url), ...wanted })
+      })
+    }
+  )
+
+  pages.post('/partilhar/revogar', forOwner, async (request, reply) => {
+    const { db, list } = request
+    const revoked = await sharing.revoke(db, list, typed(fieldsOf(request), 'id'))
+    return respond(request, reply, {
+      goTo: `${list.base}/partilhar`,
+      flash: revoked
+        ? { kind: 'success', key: 'flash.invitationRevoked' }
+        : { kind: 'info', key: 'flash.invitationGone' },
+      json: { revoked }
+    })
+  })
+
+  pages.post('/partilhar/papel', forOwner, async (request, reply) => {
+    const { db, list } = request
+    const fields = fieldsOf(request)
+    const id = parseId(fields.id)
+    const role = typed(fields, 'role')
+    if (id === undefined || !(isMemberRole(role) || role === 'owner' || role === 'none')) throw badRequest()
+    const name = (await sharing.people(db, list))?.find(one => one.id === id)?.name ?? ''
+    const key = pageKey(fields, 'role', id, role)
+    const hadGuests = role === 'none' && (await sharing.invitations(db, list)).some(({ isGuest }) => isGuest === 1)
+    const result =
+      role === 'owner'
+        ? await sharing.handOver(db, list, id, { key })
+        : await sharing.setRole(db, list, id, role === 'none' ? null : role, key)
+    if (!('listId' in result)) return refuseButton(request, reply, result.status, { goTo: `${list.base}/partilhar` })
+    logSecurity(request, 'member.changed', { member: id, role })
+    return respond(request, reply, {
+      // What was the owner's first list is one of somebody else's now.
+      goTo: role === 'owner' ? `/listas/${result.listId}/partilhar` : `${list.base}/partilhar`,
+      flash: {
+        ...{ kind: 'success', key: `flash.member.${role}`, params: { name } },
+        ...(hadGuests && { also: [{ key: 'flash.guestLinksCancelled' }] })
+      },
+      json: { status: result.status, version: result.version }
+    })
+  })
+
+  pages.post(
+    '/partilhar/sair',
+    { ...forOwner, config: { form: sharingButtons, page, needs: 'reader' } },
+    async (request, reply) => {
+      const { db, list } = request
+      const me = getAccount(request).id
+      const { name } = await read(request)
+      const result = await sharing.setRole(db, list, me, null, pageKey(fieldsOf(request), 'leave'))
+      if (!('listId' in result)) {
+        return refuseButton(request, reply, result.status, { goTo: `${list.base}/partilhar` })
+      }
+      return respond(request, reply, {
+        goTo: '/listas/',
+        flash: { kind: 'success', key: 'flash.leftList', params: { name } },
+        json: { status: result.status }
+      })
+    }
+  )
+}
+
+/** For a phone's camera; undefined where the link is only the end of one. */
+const codeOf = (url: string): string | undefined =>
+  url.startsWith('/') ? undefined : renderSVG(url, { border: 2, pixelSize: 4 })

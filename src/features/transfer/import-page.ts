@@ -1,0 +1,189 @@
+import type { FastifyError, FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
+import Type from 'typebox'
+import { notFound } from '../../errors.ts'
+import type { FieldError } from '../../field-error.ts'
+import { formOf, ownText, type RawForm, typed } from '../../fields.ts'
+import { pageKey, refuseForm } from '../../http/actions.ts'
+import { fieldsOf } from '../../http/forms.ts'
+import { languageOf, translateFor } from '../../http/language.ts'
+import { getAccount } from '../../http/members.ts'
+import { nothingWrong, respond, type Wrong } from '../../http/respond.ts'
+import { isFile, NOT_KEPT, type UploadRoom, uploads } from '../../http/uploads.ts'
+import { newKey } from '../../keys.ts'
+import { decodeFile } from '../../lists/formats/decode.ts'
+import { type Decimal, type FileList, MAX_FILE, MAX_MB, type ReadFile } from '../../lists/formats/lists-in-file.ts'
+import { readLists } from '../../lists/formats/read.ts'
+import { parseVersion } from '../../lists/ids.ts'
+import type { Importing } from '../../lists/importing.ts'
+import { listForm } from '../../lists/list-schema.ts'
+import { amountBeside } from '../../lists/quantity.ts'
+import type { Shops } from '../../lists/shops/rules.ts'
+import { withoutUnseen } from '../../text.ts'
+
+const PAGE = '/listas/importar'
+const FILE = 'file'
+const importForm = formOf(Type.Object({ text: ownText({ label: 'import.text', multiline: true }) }), {
+  hidden: ['operation', 'do', 'name', 'decimal']
+})
+const TEXT = importForm.fields.text.name
+/** The text on its way back from the page: in UTF-8 it may be longer than its file, and each line ends with two characters. */
+const MAX_TEXT_BYTES = 2 * MAX_FILE
+/** Of each list, and of what was not understood: the rest is counted. */
+const SHOWN = 50
+
+interface Parts {
+  importing: Importing
+  shops: Pick<Shops, 'known'>
+  room: UploadRoom
+}
+
+/** What the form had, and what it was read as. */
+interface Given {
+  text: string
+  /** For lists that have none in the file. */
+  name: string
+  read?: ReadFile
+}
+
+const nothingGiven: Given = { text: '', name: '' }
+
+/** Lists that somebody has elsewhere: pasted or in a file, looked at first, and then made with one press. */
+export async function importPage(members: FastifyInstance, { importing, shops, room }: Parts): Promise<void> {
+  const show = (reply: FastifyReply, { text, name, read }: Given, wrong: Wrong, isLost = false) => {
+    const lang = languageOf(reply.request)
+    const countOf = (lists: readonly FileList[]) => lists.reduce((sum, { items }) => sum + items.length, 0)
+    return reply.page('import', {
+      ...{ text, isLost, file: FILE, textField: TEXT, mostMegabytes: MAX_MB, operation: newKey() },
+      ...{ fields: listForm.fields, form: { name } },
+      read: read && {
+        ...read,
+        shown: SHOWN,
+        count: countOf(read.lists),
+        isNameless: read.lists.some(list => list.name === ''),
+        lists: read.lists.map(list => ({
+          ...list,
+          items: list.items
+            .slice(0, SHOWN)
+            .map(item => ({ ...item, amount: amountBeside(item.thousandths, item.unit, lang) })),
+          more: Math.max(0, list.items.length - SHOWN)
+        }))
+      },
+      ...wrong
+    })
+  }
+
+  // What was pasted before a login is in the query, if it was short enough for an address.
+  members.get<{ Querystring: RawForm }>(PAGE, ({ query }, reply) => {
+    const text = typed(query, TEXT)
+    const isLost = query[NOT_KEPT] !== undefined && text === ''
+    return respond(reply.request, reply, {
+      page: () => show(reply, { ...nothingGiven, text }, nothingWrong, isLost)
+    })
+  })
+
+  await members.register(async senders => {
+    uploads(senders, room, { textBytes: MAX_TEXT_BYTES })
+    const options = {
+      config: { form: importForm, page: `${PAGE}?${NOT_KEPT}=1`, holdsFile: true },
+      errorHandler: refuseUnread
+    }
+
+    senders.post(PAGE, options, async (request, reply) => {
+      const fields = fieldsOf(request)
+      const given: Given = { text: typed(fields, TEXT).replaceAll('\r\n', '\n'), name: typed(fields, 'name') }
+      const refuse = (field: string, why: FieldError) =>
+        respond(request, reply, {
+          ...{ status: 400, error: 'invalid', errors: { [field]: why } },
+          page: wrong => show(reply, given, wrong)
+        })
+      const sent = fields[FILE]
+      const hasFile = isFile(sent)
+      if (hasFile) {
+        const decoded = await decodeFile(sent.bytes)
+        if ('why' in decoded) return refuse(FILE, decoded.why)
+        given.text = decoded.text
+        given.name = nameFrom(sent.name)
+      }
+      given.name ||= translateFor(request)('lists.new')
+      if (given.text.trim() === '') return refuse(TEXT, { key: 'import.nothing' })
+      const known = await shops.known(request.db, getAccount(request).id)
+      const read = readLists(given.text, { ...decimalIn(fields), shops: known })
+      if ('why' in read) return refuse(hasFile ? FILE : TEXT, read.why)
+      given.read = read
+      if (typed(fields, 'do') !== 'import') {
+        return respond(request, reply, { json: () => read, page: () => show(reply, given, nothingWrong) })
+      }
+      if (read.lists.length === 0) return refuse(TEXT, { key: 'import.nothing' })
+      const named = listForm.check({ name: given.name })
+      if (!named.ok) {
+        return respond(request, reply, {
+          ...{ status: 400, error: 'invalid', errors: named.errors },
+          page: wrong => show(reply, given, wrong)
+        })
+      }
+      const lists = read.lists.map(list => ({ ...list, name: list.name || named.value.name }))
+      const result = await importing.make(request.db, getAccount(request).id, lists, pageKey(fields, 'import'))
+      if (!('lists' in result)) {
+        return refuseForm(request, reply, result.status, { page: wrong => show(reply, given, wrong) })
+      }
+      const { status, listId, version } = result
+      return respond(request, reply, {
+        goTo: lists.length === 1 ? `/listas/${listId}/` : '/listas/',
+        flash: {
+          ...{ kind: 'success', key: 'flash.imported', params: { count: lists.length, name: lists[0]?.name ?? '' } },
+          undo: { path: `${PAGE}/${listId}/anular`, version }
+        },
+        json: { status, lists: result.lists }
+      })
+    })
+  })
+
+  /** A form that is too large is not read, and so is its token. None is needed, as nothing is done but to say so. */
+  async function refuseUnread(error: FastifyError, request: FastifyRequest, reply: FastifyReply) {
+    if (error.code !== 'too_large' && error.code !== 'busy') throw error
+    if (request.outage) throw request.outage
+    const why: FieldError =
+      error.code === 'busy' ? { key: 'import.busy' } : { key: 'file.tooLarge', params: { max: MAX_MB } }
+    return respond(request, reply, {
+      ...{ status: error.statusCode ?? 400, error: error.code, errors: { [FILE]: why } },
+      page: wrong => show(reply, nothingGiven, wrong)
+    })
+  }
+}
+
+/** Lists that were brought go again, all at once. */
+export function importUndo(pages: FastifyInstance, { importing }: { importing: Importing }): void {
+  pages.post(
+    `${PAGE}/:list/anular`,
+    { config: { form: { fields: {}, hidden: ['operation', 'version'] }, page: '/listas/', needs: 'owner' } },
+    async (request, reply) => {
+      const fields = fieldsOf(request)
+      const version = parseVersion(fields.version)
+      const { actorId, id } = request.list
+      if (version === undefined || typeof id !== 'number') throw notFound()
+      const key = pageKey(fields, 'take back', id) ?? newKey()
+      const lists = await importing.takeBack(request.db, actorId, { listId: id, version }, key)
+      if (!lists) throw notFound()
+      return respond(request, reply, {
+        goTo: '/listas/',
+        flash: { kind: 'success', key: 'flash.importUndone', params: { count: lists.length } },
+        json: { status: 'done', lists }
+      })
+    }
+  )
+}
+
+/** People call a file as what is in it. */
+const nameFrom = (file = ''): string =>
+  withoutUnseen(file)
+    .replace(/^.*[\\/]/, '')
+    .replace(/\.\w{1,8}$/, '')
+    .replaceAll('_', ' ')
+    .trim()
+
+/** How the page had read numbers, or the other way, which is one of its buttons. */
+function decimalIn(fields: RawForm): { decimal?: Decimal } {
+  const { decimal } = fields
+  if (decimal !== 'point' && decimal !== 'comma') return {}
+  return { decimal: typed(fields, 'do') !== 'other' ? decimal : decimal === 'comma' ? 'point' : 'comma' }
+}

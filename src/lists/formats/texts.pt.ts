@@ -1,0 +1,44 @@
+/** What is said of a file of lists, and what its columns are called. */
+export const file = {
+  'file.column.name': 'Artigo',
+  'file.column.quantity': 'Quantidade',
+  'file.column.unit': 'Unidade',
+  'file.column.shop': 'Loja',
+  'file.column.note': 'Nota',
+  'file.column.done': 'Comprado',
+  'file.column.list': 'Lista',
+  'file.column.template': 'Modelo',
+  'file.column.number': 'N.º da lista',
+  'file.empty': 'Está vazio. Escolha outro ficheiro, ou cole aqui a lista.',
+  'file.tooLarge': 'É demasiado grande: cabem ficheiros até {max} MB. Divida-o em dois.',
+  'file.tooMany': 'Tem mais de {max} artigos. Divida-o em dois e traga um de cada vez.',
+  'file.tooManyLines': 'Tem mais de {max} linhas. Divida-o em dois e traga um de cada vez.',
+  'file.picture': 'É uma imagem, e daqui não se lê o que está nela. Traga a lista como texto ou como folha de cálculo.',
+  'file.pdf': 'É um PDF, e daqui não se lê o que está nele. Abra-o, copie o texto e cole-o aqui.',
+  'file.sheet':
+    'É uma folha de cálculo num formato que aqui não se lê. Abra-a, escolha «Guardar como», depois «CSV», e traga esse ficheiro.',
+  'file.document': 'É um documento de texto com formatação. Abra-o, copie o texto e cole-o aqui.',
+  'file.zip': 'É uma pasta comprimida (ZIP). Abra-a e traga o ficheiro da lista que está lá dentro.',
+  'file.unknown': 'Não é texto, nem uma folha de cálculo. Traga a lista como texto, CSV ou JSON.',
+  'file.page': 'É uma página da Internet. Abra-a, copie o texto da lista e cole-o aqui.',
+  'file.cutOff':
+    'Começa como um ficheiro JSON, mas não se consegue ler até ao fim: talvez tenha chegado incompleto. Guarde-o ou descarregue-o outra vez.',
+  'file.noLists': 'É um ficheiro JSON, mas não tem nenhuma lista de compras. Traga um que tenha listas ou artigos.',
+  'file.products': 'São produtos e receitas, e não uma lista de compras. Traga um ficheiro que tenha uma lista.',
+  'file.onlyNames':
+    'Este ficheiro só tem os nomes das listas, e não o que está nelas. Copie os artigos de cada uma e cole-os aqui.',
+  'file.onlyNumbers':
+    'Só tem o número do produto, e não o nome. No Grocy, descarregue antes /api/objects/uihelper_shopping_list.',
+  'file.nothing':
+    'Não tem nenhum artigo que se consiga ler. Escreva um artigo em cada linha, por exemplo: 2 kg laranjas',
+  'file.noName': 'Falta o nome do artigo.',
+  'file.onlyHeading': 'É um título sem artigos por baixo.',
+  'file.aside': 'Não é um artigo, e ficou de fora.',
+  'file.noteCut': 'A nota é demasiado comprida: ficaram os primeiros {max} caracteres.',
+  'file.quantity': 'Esta quantidade não se consegue ler. Fica 1, e o que está escrito vai para a nota.',
+  'file.rounded': 'A quantidade tem mais de três casas decimais e foi arredondada.',
+  'file.thousands': 'Pode querer dizer milhares ou casas decimais. Veja se a quantidade está certa.',
+  'file.moreCells': 'Esta linha tem mais colunas do que o cabeçalho. Veja se tudo ficou no seu lugar.',
+  'file.tick': 'Não se sabe se isto quer dizer que já foi comprado. Fica por comprar.',
+  'file.part': 'O ficheiro só tem uma parte da lista: faltam os artigos mais antigos.'
+}

@@ -1,0 +1,32 @@
+import { fold } from '../../text.ts'
+import { unmarked } from '../quick-entry/marks.ts'
+
+/** What spreadsheets, and people in them, write where something was bought, folded. */
+const yes = new Set('true verdadeiro verdadero v sim s si yes y 1 ok feito comprado bought done hecho'.split(' '))
+const no = new Set('false falso f nao n no 0 - ✗ ✘ ❌ ❎ ✖'.split(' '))
+/** It was bought then. */
+const date = /^\d{1,4}[./-]\d{1,2}[./-]\d{1,4}\b/
+
+/** Undefined for what is neither. */
+export function meaningOf(cell: string): boolean | undefined {
+  const word = fold(cell)
+  if (word === '' || no.has(word)) return false
+  if (yes.has(word) || date.test(word)) return true
+  const { text, done } = unmarked(cell)
+  return text === '' ? done : undefined
+}
+
+const isCross = (cell: string): boolean => /^[x×]$/i.test(cell)
+
+/**
+ * Reads a column of ticks; undefined where nobody knows. A cross is a tick, unless others of the column are ticks already: then it is
+ * what is crossed out of them.
+ */
+export function ticksIn(cells: Iterable<string>): (cell: string) => boolean | undefined {
+  let hasTicks = false
+  for (const cell of cells) {
+    hasTicks = !isCross(cell) && cell !== '' && meaningOf(cell) === true
+    if (hasTicks) break
+  }
+  return cell => (isCross(cell) ? (hasTicks ? undefined : true) : meaningOf(cell))
+}

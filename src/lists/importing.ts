@@ -1,0 +1,79 @@
+import { digest } from '../keys.ts'
+import type { Store } from '../open-store.ts'
+import type { DbSession } from '../store/db-session.ts'
+import { CalledOff } from '../store/failures.ts'
+import { ownList } from './access.ts'
+import type { ItemContent } from './change-detail.ts'
+import { askedBy, type Done, type Made, type Refused, resultOf } from './changes.ts'
+import type { FileList } from './formats/lists-in-file.ts'
+import { type Lists, MAX_LISTS } from './lists.ts'
+import { listRows } from './rows.ts'
+
+export type Importing = ReturnType<typeof importRules>
+
+/** What a list is at that was just made. It begins with a change of its own, and what is on it is the second one, which can be undone. */
+export const firstVersion = ({ items }: FileList): number => (items.length > 0 ? 2 : 1)
+
+/** Makes lists that somebody had elsewhere, all of them or none. */
+export function importRules(store: Store, { remove }: Pick<Lists, 'remove'>) {
+  const { lists, changes, history } = store
+
+  return {
+    /** `lists`: the numbers of the new lists, in the order given. The change is the one that made the last of them. @param given at least one */
+    async make(
+      db: DbSession,
+      accountId: number,
+      given: readonly FileList[],
+      key?: string
+    ): Promise<Done<{ lists: number[] }> | Refused | { status: 'tooManyLists' }> {
+      const asked = askedBy(accountId, key, 'import', JSON.stringify(given))
+      const outcome = await changes.compose<{ status: 'tooManyLists' }>(db, asked, async (tx, write) => {
+        if ((await lists.count(tx, accountId)) + given.length > MAX_LISTS)
+          throw new CalledOff({ status: 'tooManyLists' })
+        const numbers: number[] = []
+        const all: ItemContent[] = []
+        let made: Made | undefined
+        for (const one of given) {
+          const { name, isTemplate, items } = one
+          const contents = items.map(({ done, ...item }) => ({
+            ...item,
+            ...{ uid: null, doneAt: done ? asked.at : null, pictures: null }
+          }))
+          all.push(...contents)
+          const list = await lists.add(tx, {
+            ...{ ownerId: accountId, createdAt: asked.at },
+            ...{ name, isTemplate, version: firstVersion(one) }
+          })
+          numbers.push(list.id)
+          if (contents.length > 0) {
+            // Lists have the newest first, and files what comes first.
+            const ids = (await listRows.add(tx, list, contents.toReversed())).toReversed()
+            const added = contents.map((after, place) => ({ id: ids[place] as number, before: null, after }))
+            await write(list, { kind: 'add', detail: { items: added } }, `items of ${numbers.length}`)
+          }
+          const detail = { items: [], list: { before: {}, after: { name, isTemplate } } }
+          const begun = { ...list, version: 1 }
+          made =
+            numbers.length < given.length
+              ? await write(begun, { kind: 'make', detail }, `list ${numbers.length}`)
+              : await write(begun, { kind: 'make', detail: { ...detail, imported: numbers }, added: all })
+        }
+        return made as Made
+      })
+      return resultOf(outcome, ({ detail }) => ({ lists: detail.imported ?? [] }))
+    },
+
+    /** Removes the lists that came with this change; for 30 days each can be restored. Undefined: there is no such change. */
+    async takeBack(
+      db: DbSession,
+      accountId: number,
+      { listId, version }: { listId: number; version: number },
+      key: string
+    ): Promise<number[] | undefined> {
+      const [change] = await history.page(db, ownList(accountId, listId), { before: version + 1, limit: 1 })
+      const numbers = change?.version === version ? change.detail.imported : undefined
+      for (const id of numbers ?? []) await remove(db, ownList(accountId, id), digest(key, id))
+      return numbers
+    }
+  }
+}

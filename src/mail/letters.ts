@@ -1,0 +1,66 @@
+import { formatDateTime, translator } from '../i18n/index.ts'
+import type { MailRow } from './queries.ts'
+
+export interface Letter {
+  subject: string
+  text: string
+  html: string
+}
+
+interface Facts {
+  /** Whom it is for, as they call themselves. */
+  name: string
+  /** Where people reach the site. */
+  site: string
+  /** Where its button leads; undefined: it has none. */
+  link: string | undefined
+}
+
+/**
+ * The name as a mail may have it: none that mail programs would make a link of, as whoever signs up with another's e-mail chooses
+ * what is written there.
+ */
+export const nameInMail = (name: string): string => (/[/@]|\.\S/.test(name) ? '' : name)
+
+/** A mail in words, as plain text and as HTML. */
+export function writeLetter(
+  { kind, language, accountId, queuedAt }: Pick<MailRow, 'kind' | 'language' | 'accountId' | 'queuedAt'>,
+  { name, site, link }: Facts
+): Letter {
+  const t = translator(language)
+  const params = { time: formatDateTime(language, new Date(queuedAt)), account: accountId }
+  const called = nameInMail(name)
+  const subject = t(`mail.${kind}.subject`)
+  const hello = called === '' ? t('mail.helloYou') : t('mail.hello', { name: called })
+  const before = [hello, t(`mail.${kind}.text`, params)]
+  const after = [t(`mail.${kind}.after`, params), t('mail.from', { site })]
+  const button = link !== undefined && kind !== 'formerEmail' ? { link, label: t(`mail.${kind}.button`) } : undefined
+  const paragraph = (text: string) => `<p>${escapeHtml(text)}</p>`
+  return {
+    subject,
+    text: `${[...before, ...(button ? [button.link] : []), ...after].join('\n\n')}\n`,
+    html: [
+      '<!doctype html>',
+      `<html lang="${language}"><head><meta charset="utf-8"><title>${escapeHtml(subject)}</title></head>`,
+      '<body style="font:16px/1.5 sans-serif;max-width:34em;margin:0 auto;padding:16px">',
+      ...before.map(paragraph),
+      ...(button
+        ? [`<p><a href="${escapeHtml(button.link)}" style="${BUTTON}">${escapeHtml(button.label)}</a></p>`]
+        : []),
+      ...after.map(paragraph),
+      '</body></html>\n'
+    ].join('\n')
+  }
+}
+
+const BUTTON =
+  'display:inline-block;padding:12px 20px;border-radius:6px;background:#1f4fa3;color:#ffffff;text-decoration:none'
+
+const ENTITIES: Readonly<Record<string, string>> = {
+  '&': '&amp;',
+  '<': '&lt;',
+  '>': '&gt;',
+  '"': '&quot;',
+  "'": '&#39;'
+}
+const escapeHtml = (text: string): string => text.replace(/[&<>"']/g, sign => ENTITIES[sign] ?? sign)

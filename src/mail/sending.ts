@@ -1,0 +1,131 @@
+import { makeResetToken } from '../accounts/reset-links.ts'
+import type { Mail } from '../config/mail.ts'
+import type { Lifecycle } from '../lifecycle.ts'
+import type { Store } from '../open-store.ts'
+import type { DbSession } from '../store/db-session.ts'
+import { nameInMail, writeLetter } from './letters.ts'
+import type { MailRow } from './queries.ts'
+import { explain, mailServer } from './smtp.ts'
+
+const EVERY_MS = 1000
+const SOON_MS = 100
+/** Sent at a time, by one web server. */
+const BATCH = 5
+/** Longest that sending one may take. */
+const SEND_MS = 60_000
+/** For so long a mail is one server's: long enough to send it, and to say so to a database that is away for a moment. */
+const CLAIM_MS = 2 * SEND_MS
+/** How long a server that ends lets mails that are on their way arrive. */
+const FINISH_MS = 5000
+
+const FIRST_WAIT_MS = 10_000
+const LONGEST_WAIT_MS = 60 * 60_000
+const GIVE_UP_MS = 24 * 60 * 60_000
+
+/** Until the next try: longer after each, and differently long for mails that failed together. */
+const retryMs = (tries: number): number =>
+  Math.min(LONGEST_WAIT_MS, FIRST_WAIT_MS * 2 ** (tries - 1)) * (0.75 + Math.random() / 4)
+
+interface Parts {
+  store: Store
+  lifecycle: Pick<Lifecycle, 'isSchemaFit'>
+  mail: Mail
+  log: (level: 'debug' | 'info' | 'warn', about: object, message: string) => void
+}
+
+/**
+ * Sends what is in the table `mails`, as each web server does. One at a time has a mail: it puts it off in one statement, and one that
+ * dies leaves it to whoever comes by after that. Returns a function that finishes, or gives back, what this server has.
+ */
+export function startMailing({ store, lifecycle, mail: config, log }: Parts): () => Promise<void> {
+  const send = mailServer(config)
+  const ending = new AbortController()
+  let stopped = false
+  let timer: NodeJS.Timeout | undefined
+  let underWay: Promise<void> = Promise.resolve()
+
+  const linkOf = async (db: DbSession, { kind, accountId }: MailRow): Promise<string | undefined> => {
+    switch (kind) {
+      case 'reset':
+        return `${config.site}/recuperar/${await makeResetToken(store, db, accountId)}`
+      case 'password':
+        return `${config.site}/recuperar`
+      case 'email':
+        return `${config.site}/`
+      case 'formerEmail':
+        return undefined
+    }
+  }
+
+  /** Whom a mail goes to and what it says; undefined where there is nobody, or nobody any more. */
+  const write = async (mail: MailRow) => {
+    const db = store.beginJob('mail')
+    const account = await store.accounts.findIdentity(db, mail.accountId)
+    if (!account) return undefined
+    const { name, email } = account
+    const letter = writeLetter(mail, { name, site: config.site, link: await linkOf(db, mail) })
+    return { letter, to: { name: nameInMail(name), address: mail.address ?? email } }
+  }
+
+  const sendOne = async (found: MailRow): Promise<void> => {
+    const mine = { ...found, dueAt: Date.now() + CLAIM_MS, tries: found.tries + 1 }
+    const claim = store.beginJob('mail')
+    // Where an answer was lost it may be this server's all the same: then it waits until that is over, and is not sent twice.
+    if (!(await claim.repeatable(() => store.mails.putOff(claim, found, mine)))) return
+
+    const about = { mail: mine.id, kind: mine.kind, account: mine.accountId, tries: mine.tries }
+    const tryAgain = (afterMs: number, tries: number) => {
+      const db = store.beginJob('mail')
+      return db.repeatable(() => store.mails.putOff(db, mine, { dueAt: Date.now() + afterMs, tries }))
+    }
+    try {
+      const written = await write(mine)
+      if (written) {
+        const signal = AbortSignal.any([ending.signal, AbortSignal.timeout(SEND_MS)])
+        await send(written.letter, { id: mine.id, to: written.to }, signal)
+        log('info', about, 'a mail was sent')
+      }
+    } catch (error) {
+      if (ending.signal.aborted) return void (await tryAgain(0, found.tries))
+      const { refused, why } = explain(error)
+      if (!refused && Date.now() - mine.queuedAt < GIVE_UP_MS) {
+        const waitMs = retryMs(mine.tries)
+        log('warn', { ...about, ...why, waitSeconds: Math.round(waitMs / 1000) }, 'a mail was not sent yet')
+        return void (await tryAgain(waitMs, mine.tries))
+      }
+      log('warn', { ...about, ...why }, refused ? 'a mail was refused' : 'a mail was given up')
+    }
+    // For as long as it is this server's: whoever has it next sends it again.
+    const db = store.beginJob('mail', mine.dueAt - Date.now())
+    await db.repeatable(() => store.mails.remove(db, mine.id))
+  }
+
+  const failed = (error: unknown) => log('debug', { err: error }, 'the mails to be sent could not be read or written')
+
+  /** Whether there may be more. */
+  const sendDue = async (): Promise<boolean> => {
+    if (!lifecycle.isSchemaFit) return false
+    const due = await store.mails.due(store.beginJob('mail'), Date.now(), BATCH)
+    await Promise.all(due.map(mail => sendOne(mail).catch(failed)))
+    return due.length === BATCH
+  }
+
+  const plan = (afterMs: number) => {
+    timer = setTimeout(() => {
+      underWay = sendDue()
+        .catch(failed)
+        .then(hasMore => {
+          if (!stopped) plan(hasMore ? SOON_MS : EVERY_MS * (0.75 + Math.random() / 2))
+        })
+    }, afterMs).unref()
+  }
+  plan(EVERY_MS * Math.random())
+
+  return async () => {
+    stopped = true
+    clearTimeout(timer)
+    const late = setTimeout(() => ending.abort(), FINISH_MS)
+    await underWay
+    clearTimeout(late)
+  }
+}

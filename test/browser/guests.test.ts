@@ -1,0 +1,66 @@
+import assert from 'node:assert/strict'
+import { describe, test } from 'node:test'
+import { invite } from '../helper/invitations.ts'
+import { signedIn } from '../helper.ts'
+import {
+  browserSite,
+  coveredElements,
+  noteSaid,
+  openList,
+  openPage,
+  say,
+  seeFocus,
+  suiteOptions,
+  tickBox
+} from './browser.ts'
+
+describe('a list that a guest has open', suiteOptions, () => {
+  const site = browserSite()
+
+  test('shows what others do, keeps what the guest has ticked, and ends with its link', async t => {
+    const ana = await signedIn(t, site.server)
+    for (const tipo of ['Leite', 'Pão', 'Sal']) await ana.addItem({ tipo })
+    const link = await invite(ana, { guest: '1' })
+    const page = await openPage(t, site, { viewport: { width: 360, height: 740 }, isMobile: true, hasTouch: true })
+    await page.goto(link)
+    await page.getByLabel(say('quick.label')).fill('ov')
+    await tickBox(page, 'Leite').check()
+
+    const said = await noteSaid(page, '#others')
+    const [salt] = await ana.items()
+    await ana.postJson('/carrinho/marcar', { done: [salt?.id], open: [] })
+    await ana.addItem({ tipo: 'Chá' })
+    await tickBox(page, 'Chá').waitFor()
+    await page.locator('.done').getByText('Sal', { exact: true }).waitFor()
+    for (const type of [/Chá/, /Sal/]) assert.match(await said(), type)
+    assert.ok(await tickBox(page, 'Leite').isChecked(), 'what is not saved yet is still ticked')
+    await seeFocus(tickBox(page, 'Leite'))
+    assert.equal(await page.getByLabel(say('quick.label')).inputValue(), 'ov')
+
+    await page.getByRole('button', { name: say('list.save') }).tap()
+    await page.locator('.done').getByText('Leite', { exact: true }).waitFor()
+    assert.deepEqual((await ana.items()).flatMap(item => ('done' in item && item.done ? [item.tipo] : [])).sort(), [
+      'Leite',
+      'Sal'
+    ])
+
+    await ana.get('/carrinho/partilhar')
+    const [, id = ''] = /revogar">.*?name="id" value="([\w-]+)"/s.exec(ana.page) ?? []
+    assert.equal((await ana.post('/carrinho/partilhar/revogar', { id })).status, 303)
+    await page.getByText(say('linkClosed.title')).waitFor()
+  })
+
+  test('has its button that saves below the last row, and no half of a row beside it, as the list of a member', async t => {
+    const items = Array.from({ length: 20 }, (_, n) => ({ tipo: `Artigo ${n}` }))
+    const viewport = { width: 360, height: 740 }
+    const { page, client } = await openList(t, site, { items, viewport, javaScriptEnabled: false })
+    const link = await invite(client, { guest: '1' })
+    for (const path of ['/carrinho/', link]) {
+      await page.goto(path)
+      const button = page.getByRole('button', { name: say('list.save') })
+      assert.ok(Number((await button.boundingBox())?.width) >= viewport.width - 16, path)
+      await page.locator('.foot').scrollIntoViewIfNeeded()
+      assert.deepEqual(await coveredElements(page, '#list li:last-child input'), [], path)
+    }
+  })
+})

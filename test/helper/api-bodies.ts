@@ -1,0 +1,50 @@
+interface Schema {
+  $ref?: string
+  type?: string
+  const?: unknown
+  enum?: unknown[]
+  examples?: unknown[]
+  properties?: Record<string, Schema>
+  required?: string[]
+  items?: Schema
+  anyOf?: Schema[]
+  minimum?: number
+}
+
+interface Operation {
+  parameters?: { name: string; in: string }[]
+  requestBody?: { content: Record<string, { schema: Schema }> }
+}
+
+/** As much of `/api/v1/openapi.json` as says what may be sent. */
+export interface RequestDocument {
+  paths: Record<string, Record<string, Operation>>
+  components: { schemas: Record<string, Schema> }
+}
+
+/** Where in a body a value stands. */
+export type Path = (string | number)[]
+
+/** What a body of the API may hold, and an ordinary one. */
+export function readingOf({ components: { schemas } }: RequestDocument) {
+  const resolve = (schema: Schema): Schema =>
+    schema.$ref ? resolve(schemas[schema.$ref.split('/').at(-1) as string] as Schema) : schema
+  const sample = (given: Schema): unknown => {
+    const schema = resolve(given)
+    if (schema.examples) return schema.examples[0]
+    if (schema.anyOf) return sample(schema.anyOf[0] as Schema)
+    if (schema.const !== undefined || schema.enum) return schema.const ?? schema.enum?.[0]
+    if (schema.properties) {
+      return Object.fromEntries((schema.required ?? []).map(name => [name, sample(schema.properties?.[name] ?? {})]))
+    }
+    if (schema.items) return [sample(schema.items)]
+    return schema.type === 'string' ? 'a' : schema.type === 'boolean' ? true : (schema.minimum ?? 1)
+  }
+  const places = (given: Schema, path: Path = []): Path[] => {
+    const schema = resolve(given)
+    const inside = Object.entries(schema.properties ?? {}).flatMap(([name, it]) => places(it, [...path, name]))
+    const each = [...(schema.items ? [schema.items] : []), ...(schema.anyOf ?? [])]
+    return [path, ...inside, ...each.flatMap(it => places(it, schema.items === it ? [...path, 0] : path))]
+  }
+  return { sample, places }
+}

@@ -1,0 +1,55 @@
+import assert from 'node:assert/strict'
+import { spawnSync } from 'node:child_process'
+import { closeSync, openSync } from 'node:fs'
+import { join } from 'node:path'
+import { freshDatabase, type TestDatabase } from './databases.ts'
+import { type Engine, skipUnlessInCi } from './engines.ts'
+import { type Scope, tempFolder } from './scope.ts'
+
+/** What docs/operating.md tells operators to type, for the server that a URL names. */
+const commands = {
+  mariadb: {
+    dump: (url: URL) => ['mariadb-dump', ...mariadbOptions(url), '--single-transaction', url.pathname.slice(1)],
+    restore: (url: URL) => ['mariadb', ...mariadbOptions(url), url.pathname.slice(1)]
+  },
+  postgres: {
+    dump: (url: URL) => ['pg_dump', '--format=custom', url.href],
+    restore: (url: URL) => ['pg_restore', '--no-owner', `--dbname=${url.href}`]
+  }
+}
+
+const mariadbOptions = (url: URL) => [
+  `--host=${url.hostname}`,
+  `--port=${url.port}`,
+  `--user=${url.username}`,
+  '--default-character-set=utf8mb4'
+]
+
+function runWithFiles(command: string[], env: NodeJS.ProcessEnv, files: { stdin?: string; stdout?: string }): void {
+  const stdin = files.stdin === undefined ? ('ignore' as const) : openSync(files.stdin, 'r')
+  const stdout = files.stdout === undefined ? ('ignore' as const) : openSync(files.stdout, 'wx', 0o600)
+  const [program = '', ...args] = command
+  const { status, stderr } = spawnSync(program, args, { env, stdio: [stdin, stdout, 'pipe'], encoding: 'utf8' })
+  for (const file of [stdin, stdout]) if (typeof file === 'number') closeSync(file)
+  assert.equal(status, 0, `${program}: ${stderr}`)
+}
+
+/** Why no backup of such a database can be made here; undefined when it can. */
+export function skipWithoutBackup(engine: Engine): string | undefined {
+  const program = { sqlite: process.execPath, mariadb: 'mariadb-dump', postgres: 'pg_dump' }[engine]
+  const isThere = spawnSync(program, ['--version']).status === 0
+  return skipUnlessInCi(isThere ? undefined : `${program} is not on this machine`)
+}
+
+/** Another database, into which a backup of this one was put. */
+export async function restoredBackup(t: Scope, database: TestDatabase): Promise<TestDatabase> {
+  const { engine } = database
+  assert.ok(engine !== 'sqlite')
+  const file = join(await tempFolder(t), 'backup')
+  const restored = await freshDatabase(t, engine, { migrate: false })
+  const from = new URL(String(database.url))
+  const env = { ...process.env, MYSQL_PWD: from.password }
+  runWithFiles(commands[engine].dump(from), env, { stdout: file })
+  runWithFiles(commands[engine].restore(new URL(String(restored.url))), env, { stdin: file })
+  return restored
+}

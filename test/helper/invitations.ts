@@ -1,0 +1,41 @@
+import assert from 'node:assert/strict'
+import { visibleText } from './html.ts'
+import type { Scope } from './scope.ts'
+import { type Account, Client, newAccount } from './visitors.ts'
+
+/** Somebody of this name who has just signed up. */
+export async function signedInAs(
+  t: Scope,
+  server: { url: string },
+  name: string
+): Promise<Client & { account: Account }> {
+  const client = new Client(t, server)
+  return Object.assign(client, { account: await client.signup({ ...newAccount(), name }) })
+}
+
+/** The path of a link that invites to a list; with `guest` in the form, of one that shows it without an account. */
+export async function invite(
+  owner: Client,
+  form: Record<string, string> = {},
+  base: string = '/carrinho'
+): Promise<string> {
+  await owner.get(`${base}/partilhar`)
+  const reply = await owner.post(`${base}/partilhar`, { operation: owner.hidden('operation') ?? '', ...form })
+  assert.equal(reply.status, 200, visibleText(reply.text))
+  const [link] = (form.guest ? /\/p\/[\w-]+/ : /\/convite\/[\w-]+/).exec(reply.text) ?? []
+  assert.ok(link, 'the page shows the link')
+  return link
+}
+
+export async function accept(guest: Client, link: string) {
+  const page = await guest.get(link)
+  assert.equal(page.status, 200)
+  return guest.post(link, { operation: guest.hidden('operation') ?? '' })
+}
+
+/** Lets somebody in on an owner's first list. @returns where its pages are for them */
+export async function join(owner: Client, guest: Client, form: Record<string, string> = {}): Promise<string> {
+  const reply = await accept(guest, await invite(owner, form))
+  assert.equal(reply.status, 303, visibleText(reply.text))
+  return (reply.headers.location ?? '').replace(/\/$/, '')
+}

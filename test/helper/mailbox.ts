@@ -1,0 +1,161 @@
+import assert from 'node:assert/strict'
+import { text } from 'node:stream/consumers'
+import { before } from 'node:test'
+import { SMTPServer } from 'smtp-server'
+import { freshDatabase } from './databases.ts'
+import type { Engine } from './engines.ts'
+import { isFast } from './fast.ts'
+import { eventually } from './patience.ts'
+import { freePort } from './ports.ts'
+import type { Env } from './processes.ts'
+import { defer, type Scope, suiteScope } from './scope.ts'
+import { type Site, startServer } from './servers.ts'
+
+export interface ReceivedMail {
+  /** As the mail server was told. */
+  to: string
+  headers: Map<string, string>
+  text: string
+  html: string
+}
+
+export const MAIL_SITE = 'https://lista.example'
+
+/** A mail server of a test's own. */
+export class Mailbox {
+  readonly port: number
+  readonly mails: ReceivedMail[] = []
+  /** Asked for each mail: what it does not take, and how, or something to wait for first. */
+  answers: (to: string) => Promise<{ code: number; text: string } | undefined> = async () => undefined
+  /** How many came whole, taken or not. */
+  offered = 0
+  #server: SMTPServer | undefined
+
+  constructor(port: number) {
+    this.port = port
+  }
+
+  /** What makes `carrinho` send mail here. */
+  get env(): Env {
+    const SMTP_URL = `smtp://127.0.0.1:${this.port}`
+    return { SMTP_URL, MAIL_FROM: 'carrinho <lista@example.org>', PUBLIC_URL: MAIL_SITE }
+  }
+
+  async open(t: Scope): Promise<void> {
+    const server = new SMTPServer({
+      authOptional: true,
+      logger: false,
+      closeTimeout: 100,
+      onData: (stream, session, done) => {
+        const to = session.envelope.rcptTo[0]?.address ?? ''
+        const take = async () => {
+          const raw = await text(stream)
+          this.offered++
+          const refusal = await this.answers(to)
+          if (refusal) return done(Object.assign(new Error(refusal.text), { responseCode: refusal.code }))
+          this.mails.push({ to, ...readMail(raw) })
+          done()
+        }
+        take().catch(done)
+      }
+    })
+    // Whoever sends may be killed while doing so.
+    server.on('error', () => {})
+    this.#server = server
+    defer(t, () => this.close())
+    await new Promise<void>(resolve => server.listen(this.port, '127.0.0.1', resolve))
+  }
+
+  async close(): Promise<void> {
+    const server = this.#server
+    this.#server = undefined
+    if (server) await new Promise<void>(resolve => server.close(resolve))
+  }
+
+  /** The mails to an address, once there are as many. */
+  async to(address: string, count = 1): Promise<ReceivedMail[]> {
+    return eventually(() => {
+      const found = this.mails.filter(({ to }) => to === address)
+      assert.equal(found.length, count, `mails to ${address}`)
+      return found
+    })
+  }
+
+  /** The path of the link in the latest mail to an address. */
+  async resetLink(address: string, count = 1): Promise<string> {
+    const mail = (await this.to(address, count)).at(-1)
+    const [, path] = new RegExp(`${MAIL_SITE}(/recuperar/[\\w-]+)`).exec(mail?.text ?? '') ?? []
+    return path ?? assert.fail(`no link in: ${mail?.text}`)
+  }
+}
+
+/** One that nobody has opened yet. */
+export const newMailbox = async (): Promise<Mailbox> => new Mailbox(await freePort())
+
+/** As `sharedSite`, with a mail server. */
+export function siteWithMail(engine: Engine, env: Env = {}): Site & { mailbox: Mailbox } {
+  const scope = suiteScope()
+  const site = { scope } as Site & { mailbox: Mailbox }
+  before(async () => {
+    site.mailbox = await newMailbox()
+    await site.mailbox.open(scope)
+    site.database = await freshDatabase(scope, engine)
+    const start = isFast ? (await import('./in-process.ts')).startHere : startServer
+    site.server = await start(scope, { ...site.database.env, ...site.mailbox.env, ...env })
+  })
+  return site
+}
+
+interface Part {
+  headers: Map<string, string>
+  body: string
+}
+
+function readPart(raw: string): Part {
+  const [head = '', ...rest] = raw.split('\r\n\r\n')
+  const headers = new Map<string, string>()
+  for (const line of head.replace(/\r\n[ \t]+/g, ' ').split('\r\n')) {
+    const at = line.indexOf(':')
+    headers.set(line.slice(0, at).toLowerCase(), decodeWords(line.slice(at + 1).trim()))
+  }
+  return { headers, body: rest.join('\r\n\r\n') }
+}
+
+/** A mail of two alternatives, as RFC 2045 and 2047 write it. */
+function readMail(raw: string): Omit<ReceivedMail, 'to'> {
+  const { headers, body } = readPart(raw)
+  const [, boundary = ''] = /boundary="?([^";]+)/.exec(headers.get('content-type') ?? '') ?? []
+  const parts = body
+    .split(`--${boundary}`)
+    .slice(1, -1)
+    .map(part => readPart(part.replace(/^\r\n/, '')))
+  const of = (type: string) => {
+    const part = parts.find(({ headers }) => headers.get('content-type')?.startsWith(type))
+    return part ? decodeBody(part).replaceAll('\r\n', '\n') : ''
+  }
+  return { headers, text: of('text/plain'), html: of('text/html') }
+}
+
+const fromHex = (text: string) =>
+  Buffer.from(
+    text.replace(/=([\dA-F]{2})/g, (_, hex) => String.fromCharCode(Number.parseInt(hex, 16))),
+    'latin1'
+  ).toString()
+
+function decodeBody({ headers, body }: Part): string {
+  switch (headers.get('content-transfer-encoding')) {
+    case 'base64':
+      return Buffer.from(body, 'base64').toString()
+    case 'quoted-printable':
+      return fromHex(body.replace(/=\r\n/g, ''))
+    default:
+      return body
+  }
+}
+
+const decodeWords = (text: string): string =>
+  text
+    .replace(/(\?=)\s+(=\?)/g, '$1$2')
+    .replace(/=\?utf-8\?([bq])\?(.*?)\?=/gi, (_, kind: string, coded: string) =>
+      kind.toLowerCase() === 'b' ? Buffer.from(coded, 'base64').toString() : fromHex(coded.replaceAll('_', ' '))
+    )

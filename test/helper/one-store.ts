@@ -1,0 +1,29 @@
+import assert from 'node:assert/strict'
+import { readConfig } from '../../src/config/config.ts'
+import { openStore, type Store } from '../../src/open-store.ts'
+import { noEvents } from '../../src/store/events.ts'
+import { sessionSecret } from './databases.ts'
+import type { Env } from './processes.ts'
+import { defer, type Scope } from './scope.ts'
+
+export interface OneStore {
+  store: Store
+  /** Whose first list tests change. */
+  accountId: number
+  /** Why the database was asked again, each time. */
+  retried: string[]
+}
+
+/** A web server's way to its database, with one connection. */
+export async function oneStore(t: Scope, env: Env): Promise<OneStore> {
+  const retried: string[] = []
+  const config = readConfig({ ...env, SESSION_SECRET: sessionSecret, DB_POOL: '1' })
+  const store = await openStore(config, { ...noEvents, retried: cause => retried.push(cause) })
+  defer(t, () => store.dialect.close(0))
+  const db = store.begin(20_000)
+  const emailKey = 'ana@example.org'
+  await store.accounts.add(db, { name: 'Ana', email: emailKey, emailKey, password: '!' })
+  const account = await store.accounts.findByEmailKey(db, emailKey)
+  assert.ok(account)
+  return { store, accountId: account.id, retried }
+}

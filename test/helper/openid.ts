@@ -1,0 +1,112 @@
+import assert from 'node:assert/strict'
+import { createServer, type IncomingMessage, type ServerResponse } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { text } from 'node:stream/consumers'
+import { Provider } from 'oidc-provider'
+import type { Env } from './processes.ts'
+import { defer, type Scope } from './scope.ts'
+import { Client } from './visitors.ts'
+
+/** Where the site under test says that it is, unless a browser really goes there. */
+const SITE = 'https://lista.example'
+const CLIENT = { client_id: 'carrinho', client_secret: 'a secret of the provider, 0123456789' }
+
+/** What the provider tells of somebody. */
+interface Person {
+  email?: string
+  email_verified?: boolean | undefined
+  name?: string
+}
+
+export interface OpenIdProvider {
+  issuer: string
+  /** What makes carrinho use it. */
+  env: Env
+  /** Somebody whom it knows from now on, by what they type there, which is returned. */
+  add(login: string, person: Person): string
+}
+
+const PAGE = `<!doctype html><html lang="en"><title>Provider</title><link rel="icon" href="data:,">
+<form method="post"><label>User <input name="login"></label> <button>Continue</button> <button name="cancel" value="1">Cancel</button></form></html>`
+
+/**
+ * oidc-provider on a port of its own, with a page that asks who one is and believes it. It is another site than the one under test:
+ * browsers tell `localhost` from 127.0.0.1.
+ */
+export async function startOpenIdProvider(t: Scope, siteUrl = SITE): Promise<OpenIdProvider> {
+  const people = new Map<string, Person>()
+  const server = createServer()
+  await new Promise<void>(resolve => server.listen(0, 'localhost', resolve))
+  defer(t, () => {
+    server.close()
+    server.closeAllConnections()
+  })
+  const issuer = `http://localhost:${(server.address() as AddressInfo).port}`
+  const provider = new Provider(issuer, {
+    clients: [{ ...CLIENT, redirect_uris: [`${siteUrl}/login/openid/callback`] }],
+    claims: { email: ['email', 'email_verified'], profile: ['name'] },
+    cookies: { keys: ['only the tests know this'] },
+    features: { devInteractions: { enabled: false } },
+    findAccount: (_, sub) => {
+      const person = people.get(sub)
+      return person && { accountId: sub, claims: () => ({ sub, ...person }) }
+    },
+    // Nobody is asked what the site may know.
+    async loadExistingGrant({ oidc }) {
+      const grant = new oidc.provider.Grant({ accountId: oidc.session?.accountId, clientId: oidc.client?.clientId })
+      grant.addOIDCScope('openid email profile')
+      await grant.save()
+      return grant
+    }
+  })
+  const askWho = async (request: IncomingMessage, response: ServerResponse) => {
+    if (request.method === 'GET') return response.setHeader('content-type', 'text/html').end(PAGE)
+    const form = new URLSearchParams(await text(request))
+    const result = form.has('cancel')
+      ? { error: 'access_denied', error_description: 'they did not want to' }
+      : { login: { accountId: form.get('login') ?? '' } }
+    return provider.interactionFinished(request, response, result)
+  }
+  const answer = provider.callback()
+  server.on('request', (request, response) =>
+    request.url?.startsWith('/interaction/') ? askWho(request, response) : answer(request, response)
+  )
+  return {
+    issuer,
+    env: {
+      PUBLIC_URL: siteUrl,
+      OIDC_ISSUER: issuer,
+      OIDC_CLIENT_ID: CLIENT.client_id,
+      OIDC_CLIENT_SECRET: CLIENT.client_secret,
+      OIDC_NAME: 'Escola'
+    },
+    add(login, person) {
+      people.set(login, person)
+      return login
+    }
+  }
+}
+
+/**
+ * Goes to the provider by the address that our site led to, and says there who one is, or cancels. Returns the path on our site to
+ * which it sends people back.
+ */
+export async function answerAtProvider(
+  t: Scope,
+  { issuer }: OpenIdProvider,
+  address: string,
+  form: { login: string } | { cancel: string }
+): Promise<string> {
+  assert.ok(address.startsWith(`${issuer}/`), `led to ${address}`)
+  const browser = new Client(t, { url: issuer })
+  const pathOf = (location: string | undefined) => {
+    const { pathname, search } = new URL(location ?? assert.fail('it leads nowhere'), issuer)
+    return pathname + search
+  }
+  const page = pathOf((await browser.get(pathOf(address))).headers.location)
+  assert.equal((await browser.get(page)).text, PAGE)
+  const { headers } = await browser.postRaw(page, form)
+  const { location = '' } = (await browser.get(pathOf(headers.location))).headers
+  assert.ok(location.startsWith(`${SITE}/`), `sent back to ${location}`)
+  return location.slice(SITE.length)
+}

@@ -1,0 +1,210 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { Client, findTags, forEachEngine, type Scope, sharedSite, signedIn, visibleText } from '../helper.ts'
+
+forEachEngine('a link for guests', engine => {
+  const site = sharedSite(engine)
+
+  const make = async (owner: Client, form: Record<string, string> = {}) => {
+    await owner.get('/carrinho/partilhar')
+    return owner.post('/carrinho/partilhar', { guest: '1', operation: owner.hidden('operation') ?? '', ...form })
+  }
+  const linkIn = (page: string): string => {
+    const [link] = /\/p\/[\w-]{22}\b/.exec(page) ?? []
+    assert.ok(link, 'the page shows the link')
+    return link
+  }
+  /** Ana with a list, and somebody without an account who has a link to it. */
+  const letIn = async (t: Scope, form: Record<string, string> = {}) => {
+    const ana = await signedIn(t, site.server)
+    await ana.addItem({ tipo: 'Maçãs', quantidade: 2 })
+    await ana.addItem({ tipo: 'Pão', quantidade: 1, local: 'Padaria' })
+    const made = await make(ana, form)
+    assert.equal(made.status, 200, visibleText(made.text))
+    const guest = new Client(t, site.server)
+    return { ana, guest, link: linkIn(made.text), made: made.text }
+  }
+  /** The page's form as a browser sends it: its boxes, with these pressed, and what was written. */
+  const formOn = (page: string, { press = [], entry = '' }: { press?: string[]; entry?: string }) => {
+    const inputs = findTags(page.split('<footer')[0] ?? '', 'input')
+    const form = inputs
+      .filter(({ type }) => type === 'hidden')
+      .map(({ name = '', value = '' }): [string, string] => [name, value])
+    for (const box of inputs.filter(({ type }) => type === 'checkbox')) {
+      const isPressed = press.some(name => box['aria-label']?.startsWith(name))
+      if ('checked' in box !== isPressed) form.push(['done', box.value ?? ''])
+    }
+    return [...form, ['entry', entry]] as [string, string][]
+  }
+
+  test('shows the list by shop, and of people nothing, to whoever has it', async t => {
+    const { ana, guest, link, made } = await letIn(t, { role: 'reader' })
+    assert.match(made, /<svg/, 'with a code for the fridge door')
+    const page = await guest.get(link)
+    assert.equal(page.status, 200)
+    assert.match(visibleText(page.text), /Mercado.*Maçãs.*Padaria.*Pão/s)
+    for (const secret of [ana.account.name, ana.account.email, 'Sousa']) assert.ok(!page.text.includes(secret), secret)
+    assert.equal(page.headers['x-robots-tag'], 'noindex')
+    assert.match(page.text, /<meta name="robots" content="noindex">/)
+    assert.equal(page.headers['referrer-policy'], 'same-origin')
+    assert.equal(page.headers['cache-control'], 'no-store')
+    assert.deepEqual(
+      findTags(page.text, 'script').flatMap(({ src }) => src?.replace(/\.\w{8}(?=\.js)/, '') ?? []),
+      ['/static/guest.js'],
+      'no script that needs an account'
+    )
+    const leads = findTags(page.text, 'a').map(({ href }) => href)
+    assert.deepEqual(leads, ['#main'], 'it leads nowhere else')
+  })
+
+  test('refuses what a guest sends who may only see the list', async t => {
+    const { ana, guest, link } = await letIn(t, { role: 'reader' })
+    await guest.get(link)
+    assert.equal(guest.hidden('was'), undefined, 'nothing to save')
+    const refused = await guest.post(link, { entry: 'sal', operation: 'a-ler' })
+    assert.equal(refused.status, 403)
+    assert.match(visibleText(refused.text), /só se pode ver/)
+    assert.equal((await ana.items()).length, 2)
+  })
+
+  test('lets a guest tick and add, once for each form, which the history tells of and its members undo', async t => {
+    const { ana, guest, link } = await letIn(t)
+    const form = formOn((await guest.get(link)).text, { press: ['Maçãs'], entry: '3 ovos @Mercado' })
+    for (const _ of ['sent', 'sent again']) {
+      const saved = await guest.postRaw(link, form)
+      assert.equal(saved.status, 303, visibleText(saved.text))
+      assert.equal(saved.headers.location, link)
+    }
+    assert.match(visibleText((await guest.get(link)).text), /ovos.*Pão.*No cesto.*Maçãs(?!.*Convidado)/s)
+    assert.match(visibleText((await ana.get('/carrinho/')).text), /Maçãs Mercado · Convidado/, 'the row says so, too')
+    assert.deepEqual((await ana.items()).map(({ tipo, quantidade }) => `${quantidade} ${tipo}`).sort(), [
+      '1 Pão',
+      '2 Maçãs',
+      '3 ovos'
+    ])
+    const history = async () =>
+      (
+        (await ana.getJson('/carrinho/historico')).json() as {
+          changes: { text: string; who: string; version: number }[]
+        }
+      ).changes
+    const [added, ticked, own] = await history()
+    assert.deepEqual([added?.who, ticked?.who, own?.who], ['Convidado', 'Convidado', 'Ana Sousa'])
+    await ana.get('/carrinho/historico')
+    const undone = await ana.post(`/carrinho/historico/${added?.version}/anular`, { operation: 'sem-ovos' })
+    assert.equal(undone.status, 303)
+    assert.equal((await ana.items()).length, 2)
+
+    const again = formOn((await guest.get(link)).text, { press: ['Maçãs'] })
+    assert.equal((await guest.postRaw(link, again)).status, 303)
+    assert.doesNotMatch(visibleText((await guest.get(link)).text), /No cesto/, 'what was ticked can be unticked')
+  })
+
+  test('says at the field what cannot be added, and saves the boxes', async t => {
+    const { guest, link } = await letIn(t)
+    const refused = await guest.postRaw(
+      link,
+      formOn((await guest.get(link)).text, { press: ['Pão'], entry: 'x'.repeat(141) })
+    )
+    assert.equal(refused.status, 400)
+    assert.match(refused.text, /aria-invalid="true"/)
+    assert.match(visibleText(refused.text), /No cesto.*Pão/s)
+  })
+
+  test('shows a long list page by page, and comes back to that which was saved', async t => {
+    const { ana, guest, link } = await letIn(t)
+    for (const part of [0, 1, 2]) {
+      await ana.get('/carrinho/')
+      const entry = Array.from({ length: 170 }, (_, n) => `Artigo ${String.fromCharCode(97 + part)}${n}`).join('\n')
+      assert.equal((await ana.post('/carrinho/', { entry, operation: `parte-${part}` })).status, 303)
+    }
+    const first = await guest.get(link)
+    const [next = ''] = findTags(first.text, 'a').flatMap(({ rel, href }) => (rel === 'next' && href ? [href] : []))
+    assert.equal(next, `${link}?pagina=2`)
+    const saved = await guest.postRaw(link, formOn((await guest.get(next)).text, { press: ['Pão'] }))
+    assert.equal(saved.headers.location, next)
+    assert.match(visibleText((await guest.get(next)).text), /No cesto.*Pão/s)
+  })
+
+  test('takes no form from another site, nor without its token', async t => {
+    const { guest, link } = await letIn(t)
+    const form = formOn((await guest.get(link)).text, { entry: 'sal' })
+    const foreign = await guest.postRaw(link, form, { origin: 'https://elsewhere.example' })
+    assert.equal(foreign.status, 403)
+    assert.equal(
+      (
+        await guest.postRaw(
+          link,
+          form.filter(([name]) => name !== 'csrf_token')
+        )
+      ).status,
+      403
+    )
+  })
+
+  test('ends when it is cancelled or its time is over, and says so; one that never was is not there', async t => {
+    const { ana, guest, link } = await letIn(t)
+    const page = visibleText((await ana.get('/carrinho/partilhar')).text)
+    assert.match(page, /Ligações abertas.*Ver, marcar e adicionar.*sem conta/s)
+    const [, id = ''] = /revogar">.*?name="id" value="([\w-]+)"/s.exec(ana.page) ?? []
+    await guest.get(link)
+    const late = formOn(guest.page, { entry: 'sal' })
+    assert.equal((await ana.post('/carrinho/partilhar/revogar', { id })).status, 303)
+    const closed = await guest.get(link)
+    assert.equal(closed.status, 410)
+    assert.match(visibleText(closed.text), /já não serve.*cancelada/s)
+    assert.doesNotMatch(closed.text, /Maçãs/)
+    assert.equal((await guest.postRaw(link, late)).status, 410)
+
+    const old = linkIn((await make(ana, { days: '7' })).text)
+    assert.equal((await guest.get(old)).status, 200)
+    await site.database.query('update invitations set expires_at = 1 where is_guest = 1 and revoked_at is null')
+    assert.equal((await guest.get(old)).status, 410)
+
+    assert.equal((await guest.get('/p/nunca-existiu')).status, 404)
+    assert.equal((await guest.get(link.slice(0, -1))).status, 404, 'cut')
+    assert.equal((await ana.post('/carrinho/partilhar', { guest: '1', days: '9999' })).status, 400)
+  })
+
+  test('is no invitation, and an invitation shows no list', async t => {
+    const { ana, link } = await letIn(t)
+    const rui = await signedIn(t, site.server)
+    assert.equal((await rui.get(link.replace('/p/', '/convite/'))).status, 404)
+    await ana.get('/carrinho/partilhar')
+    const invited = await ana.post('/carrinho/partilhar', { operation: 'um-convite' })
+    const [invitation = ''] = /\/convite\/[\w-]+/.exec(invited.text) ?? []
+    assert.equal((await rui.get(invitation)).status, 200)
+    assert.equal((await rui.get(invitation.replace('/convite/', '/p/'))).status, 404)
+  })
+
+  test('is cancelled when somebody is taken off the list, who may have it', async t => {
+    const { ana, guest, link } = await letIn(t)
+    const rui = await signedIn(t, site.server)
+    await ana.get('/carrinho/partilhar')
+    const invited = await ana.post('/carrinho/partilhar', { operation: 'para-o-rui' })
+    const [invitation = ''] = /\/convite\/[\w-]+/.exec(invited.text) ?? []
+    await rui.get(invitation)
+    assert.equal((await rui.post(invitation, {})).status, 303)
+    assert.equal((await guest.get(link)).status, 200)
+    const { people } = (await ana.getJson('/carrinho/partilhar')).json() as { people: { id: number }[] }
+    await ana.get('/carrinho/partilhar')
+    await ana.post('/carrinho/partilhar/papel', { id: String(people[1]?.id), role: 'none', operation: 'tirar-o-rui' })
+    assert.match(visibleText((await ana.get('/carrinho/partilhar')).text), /sem conta deixaram de servir/)
+    assert.equal((await guest.get(link)).status, 410)
+  })
+
+  test('is one of twenty that a list can have open, which is said at the button', async t => {
+    const { ana } = await letIn(t)
+    for (let n = 1; n < 20; n++) assert.equal((await make(ana)).status, 200)
+    const refused = await make(ana)
+    assert.equal(refused.status, 409)
+    assert.match(refused.text, /id="e-guest">Há 20 ligações abertas/)
+  })
+
+  test('may be looked at three hundred times a minute from one network', async t => {
+    const { guest, link } = await letIn(t)
+    const statuses = new Set<number>()
+    for (let n = 0; n <= 300; n++) statuses.add((await guest.get(n % 2 ? link : '/p/nunca-existiu')).status)
+    assert.deepEqual([...statuses].sort(), [200, 404, 429])
+  })
+})

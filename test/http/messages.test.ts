@@ -1,0 +1,38 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { readForms } from '../../lab/workload/forms.ts'
+import { createSigner, keysFor } from '../../src/http/cookies.ts'
+import type { Flash } from '../../src/http/respond.ts'
+import { findTags, sharedSite, signedIn } from '../helper.ts'
+
+const SESSION_SECRET = 'a long random text of these tests'
+const site = sharedSite('sqlite', { SESSION_SECRET })
+
+const sign = (flash: Flash): string => {
+  const text = Buffer.from(JSON.stringify(flash)).toString('base64url')
+  return `${text}.${createSigner(keysFor('flash', [SESSION_SECRET])).sign(text)}`
+}
+
+test('a message may have another button beside the one that undoes, and each works without scripts', async t => {
+  const ana = await signedIn(t, site.server)
+  await ana.addItem({ tipo: 'leite', quantidade: 2 })
+  const [item] = await ana.items()
+  const action = { key: 'list.more', path: '/carrinho/quantidade', name: 'step', value: `${item?.id}:1000` } as const
+  const undo = { path: '/carrinho/anular', version: 1 }
+  ana.cookies.set('carrinho_flash', sign({ kind: 'info', key: 'flash.notThere', action, undo }))
+  const { text } = await ana.get('/carrinho/')
+  const region = text.slice(text.indexOf('<toast-region'), text.indexOf('</toast-region>'))
+  // With scripts they are forms of their own, as the list's script takes the buttons out of the form of its rows.
+  const [more, back] = readForms(region, true)
+  assert.ok(more && back)
+  assert.deepEqual([more.action, back.action], ['/carrinho/quantidade', '/carrinho/anular'])
+  const pressed = more.press({}, more.buttons[0])
+  assert.equal((await ana.postRaw(pressed.path, pressed.form as Record<string, string>)).status, 303)
+  assert.equal((await ana.items())[0]?.quantidade, 3)
+  const alone = findTags(region, 'button').map(({ form, formaction }) => [form, formaction])
+  assert.deepEqual(
+    alone,
+    ['/carrinho/', '/carrinho/quantidade', '/carrinho/anular'].map(path => ['items', path]),
+    'without scripts they send the boxes of the rows, too, and the Enter key in these presses none of them'
+  )
+})

@@ -1,0 +1,45 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { renderSVG } from 'uqr'
+import { Program, sharedSite, signedIn, tokenFor } from '../helper.ts'
+
+const ADDRESS = 'https://lista.example'
+const site = sharedSite('sqlite', { PUBLIC_URL: `${ADDRESS}/` })
+
+/** What a request may say of where it went. */
+const ELSEWHERE = {
+  host: 'evil.example',
+  origin: 'http://evil.example',
+  'sec-fetch-site': 'same-origin',
+  'x-forwarded-host': 'evil.example'
+}
+
+test('each link that leaves the site begins with PUBLIC_URL, whatever the request says', async t => {
+  const ana = await signedIn(t, site.server)
+  for (const [path, form] of [
+    ['convite', {}],
+    ['p', { guest: '1' }]
+  ] as const) {
+    const send = async (accept: string) => {
+      await ana.get('/carrinho/partilhar')
+      const operation = ana.hidden('operation') ?? ''
+      return ana.post('/carrinho/partilhar', { operation, ...form }, { ...ELSEWHERE, accept })
+    }
+    const { text } = await send('text/html')
+    const [link = ''] = new RegExp(`${ADDRESS}/${path}/[\\w-]+`).exec(text) ?? []
+    assert.ok(text.includes(`\n${link}</textarea>`), 'the text to share')
+    assert.ok(text.includes(renderSVG(link, { border: 2, pixelSize: 4 })), 'the code for a camera')
+    assert.ok(!text.includes('evil.example'))
+    const { url } = (await send('application/json')).json() as { url: string }
+    assert.ok(url.startsWith(`${ADDRESS}/${path}/`), url)
+  }
+  const program = new Program(site.server, await tokenFor(site, ana.account.email, 'write'))
+  for (const [kind, path] of [
+    ['invitations', 'convite'],
+    ['guest-links', 'p']
+  ]) {
+    const reply = await program.post(`/lists/first/${kind}`, {}, { headers: ELSEWHERE })
+    const { url } = reply.json() as { url: string }
+    assert.ok(url.startsWith(`${ADDRESS}/${path}/`), url)
+  }
+})

@@ -1,0 +1,89 @@
+import assert from 'node:assert/strict'
+import { execFile } from 'node:child_process'
+import { readFile } from 'node:fs/promises'
+import { request as ask } from 'node:https'
+import { join } from 'node:path'
+import { describe, test } from 'node:test'
+import { promisify } from 'node:util'
+import { makeCertificate, startLabBalancer } from '../helper/lab-balancer.ts'
+import {
+  Client,
+  eventually,
+  photo,
+  request,
+  sendPhoto,
+  sharedSite,
+  signedIn,
+  skipWithoutHaproxy,
+  startServer,
+  tempFolder,
+  withItem
+} from '../helper.ts'
+
+const run = promisify(execFile)
+
+test('the lab’s authority is made once, by whichever balancer starts first, and vouches for no site with a name', async t => {
+  const folder = await tempFolder(t)
+  const [one, other, foreign] = ['one', 'other', 'foreign'].map(name => join(folder, name)) as [string, string, string]
+  await Promise.all([one, other].map(file => makeCertificate(folder, file, 'DNS:localhost', 'IP:192.168.1.20')))
+  await makeCertificate(folder, foreign, 'DNS:bank.example')
+  const verify = (file: string, ...more: string[]) =>
+    run('openssl', ['verify', '-x509_strict', '-CAfile', join(folder, 'authority.crt'), ...more, file])
+  for (const file of [one, other]) {
+    await verify(file, '-purpose', 'sslserver', '-verify_ip', '192.168.1.20')
+    assert.match(await readFile(file, 'utf8'), /BEGIN CERTIFICATE.*BEGIN PRIVATE KEY/s)
+  }
+  await assert.rejects(verify(foreign), /permitted subtree violation/)
+})
+
+describe('the lab’s own balancer', { skip: skipWithoutHaproxy() ?? false }, () => {
+  const site = sharedSite('sqlite', {}, startServer)
+
+  test('is trusted with the certificate that it hands out, and with no other', async t => {
+    const { site: plain, https } = await startLabBalancer(t, 'web.cfg', site.server.port)
+    const authority = await request(`${plain}/lab.crt`)
+    assert.equal(authority.headers['content-type'], 'application/x-x509-ca-cert')
+    const answerTo = (ca?: string) =>
+      new Promise((resolve, reject) => {
+        ask(`${https}/health/live`, { ca, agent: false }, answer => resolve(answer.resume().statusCode))
+          .once('error', reject)
+          .end()
+      })
+    assert.equal(await answerTo(authority.text), 200)
+    await assert.rejects(answerTo(), /certificate/)
+  })
+
+  test('has cookies for HTTPS alone kept there, and leaves plain HTTP as it was', async t => {
+    const { site: plain, https } = await startLabBalancer(t, 'web.cfg', site.server.port)
+    const ana = await signedIn(t, { url: https })
+    assert.ok([...ana.cookies.keys()].every(name => name.startsWith('__Host-')))
+    assert.ok((await ana.get('/conta')).headers['strict-transport-security'])
+    const rui = await signedIn(t, { url: plain })
+    assert.ok([...rui.cookies.keys()].every(name => !name.startsWith('__Host-')))
+    assert.equal((await rui.get('/conta')).headers['strict-transport-security'], undefined)
+  })
+
+  test('carries pictures and the stream of changes over HTTPS', async t => {
+    const { https } = await startLabBalancer(t, 'web.cfg', site.server.port)
+    const { client, id } = await withItem(t, { url: https })
+    const small = await photo()
+    const large = Buffer.concat([small, Buffer.alloc(20 * 1024 * 1024 - small.length)])
+    assert.equal((await sendPhoto(client, id, large)).status, 303)
+
+    let heard = ''
+    const cookie = [...client.cookies].map(pair => pair.join('=')).join('; ')
+    const stream = ask(`${https}/eventos`, { headers: { cookie }, agent: false, rejectUnauthorized: false }, answer =>
+      answer.setEncoding('utf8').on('data', text => {
+        heard += text
+      })
+    )
+    stream.on('error', () => {}).end()
+    t.after(() => stream.destroy())
+    await eventually(() => assert.match(heard, /^event: /m))
+    const before = heard.length
+    const phone = new Client(t, { url: https })
+    await phone.login(client.account)
+    await phone.addItem({ tipo: 'Peras' })
+    await eventually(() => assert.match(heard.slice(before), /^event: list$/m))
+  })
+})

@@ -1,0 +1,237 @@
+import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
+import { test } from 'node:test'
+import {
+  additionForm,
+  type Client,
+  cli,
+  cliFile,
+  defer,
+  earlierRelease,
+  eventually,
+  forEachEngine,
+  freshDatabase,
+  patiently,
+  photo,
+  type Reply,
+  request,
+  restoredBackup,
+  type Scope,
+  signedIn,
+  skipWithout,
+  skipWithoutBackup,
+  skipWithoutHaproxy,
+  startHaproxy,
+  startServer,
+  tempFolder,
+  untilByTurns,
+  wait,
+  webBalancer
+} from '../helper.ts'
+
+interface Release {
+  commit: string
+  /** Has numbered changes, tokens and the API; what came before them stops serving when they come. */
+  hasApi: boolean
+  hasSharing: boolean
+}
+
+const releases: Release[] = [
+  { commit: '1ab4e49', hasApi: false, hasSharing: false },
+  { commit: '68212b8', hasApi: true, hasSharing: false },
+  { commit: '733ec0b', hasApi: true, hasSharing: true }
+]
+
+/** Of what is there now, what was there before: later releases say more. */
+function known(before: unknown, now: unknown): unknown {
+  if (Array.isArray(before) && Array.isArray(now)) return now.map((each, index) => known(before[index], each))
+  if (before === null || typeof before !== 'object' || now === null || typeof now !== 'object') return now
+  return Object.fromEntries(Object.keys(before).map(key => [key, known(before[key as never], now[key as never])]))
+}
+
+/** All that its pages and the API show of an account. */
+async function everythingOf(client: Client, token: string | undefined): Promise<unknown> {
+  const list = await client.items()
+  if (token === undefined) return { list }
+  const read = async (path: string) => {
+    const reply = await callApi(client, token, 'GET', path)
+    assert.equal(reply.status, 200, `${path}: ${reply.text}`)
+    return reply.json()
+  }
+  const { lists } = (await read('/lists')) as { lists: { id: string }[] }
+  const paths = lists.flatMap(({ id }) => ['items', 'changes?since=0', 'shops'].map(what => `/lists/${id}/${what}`))
+  return { list, lists, each: await Promise.all(['/account', '/shops', ...paths].map(read)) }
+}
+
+const callApi = (
+  site: { url: string },
+  token: string,
+  method: string,
+  path: string,
+  body?: object | Buffer,
+  key: string = randomUUID()
+) =>
+  request(`${site.url}/api/v1${path}`, {
+    method,
+    headers: {
+      authorization: `Bearer ${token}`,
+      ...(method === 'GET' ? {} : { 'idempotency-key': key, 'if-match': '*' }),
+      ...(body ? { 'content-type': Buffer.isBuffer(body) ? 'image/jpeg' : 'application/json' } : {})
+    },
+    ...(body ? { body: Buffer.isBuffer(body) ? body : JSON.stringify(body) } : {})
+  })
+
+/** Lists, items and a picture, as a program makes them; `other` joins one. */
+async function fillLists(site: { url: string }, token: string, other: string | undefined): Promise<void> {
+  const call = async (method: string, path: string, body?: object | Buffer, as = token) => {
+    const reply = await callApi(site, as, method, path, body)
+    assert.ok([200, 201].includes(reply.status), `${path}: ${reply.text}`)
+    return reply.json() as { id: string; url: string }
+  }
+  const { id } = await call('POST', '/lists', { name: 'Festa «de anos»' })
+  await call('POST', `/lists/${id}/items`, {
+    name: 'Velas',
+    quantity: 1.5,
+    unit: 'kg',
+    shop: 'Straße',
+    note: 'as\nazuis'
+  })
+  const { id: ticked } = await call('POST', `/lists/${id}/items`, { name: 'Bolo', shop: 'Padaria' })
+  await call('PATCH', `/lists/${id}/items/${ticked}`, { done: true })
+  await call('POST', `/lists/${id}/items/${ticked}/pictures`, await photo())
+  await call('PUT', '/shops', { shops: ['Padaria', 'Straße'] })
+  if (other === undefined) return
+  const { url } = await call('POST', `/lists/${id}/invitations`, { role: 'writer' })
+  await call('POST', `/invitations/${url.split('/').at(-1)}/accept`, undefined, other)
+}
+
+const THINK_MS = 50
+
+/** Adds one item after the other, by pages and as a program, each again until a server answers. */
+function startWriting(t: Scope, site: { url: string }, person: Client, token: string | undefined) {
+  const written: string[] = []
+  const failures: string[] = []
+  let isOver = false
+  defer(t, () => {
+    isOver = true
+  })
+  const persist = async (send: () => Promise<Reply>): Promise<Reply> => {
+    while (true) {
+      const reply = await send().catch((error: Error) => ({ status: 0, text: error.message }))
+      if (reply.status > 0 && reply.status < 500) return reply as Reply
+      failures.push(`${reply.status} ${reply.text.slice(0, 200)}`)
+      assert.ok(!isOver, failures.at(-1))
+      await wait(THINK_MS)
+    }
+  }
+  const write = async (name: string, prepare: (tipo: string) => Promise<() => Promise<Reply>>) => {
+    for (let n = 1; !isOver; n++) {
+      const tipo = `${name} ${n}`
+      const { status, text } = await persist(await prepare(tipo))
+      assert.ok([201, 303].includes(status), `${tipo}: ${status} ${text}`)
+      written.push(tipo)
+      await wait(THINK_MS)
+    }
+  }
+  const byPage = write('page', async tipo => {
+    await persist(() => person.get('/carrinho/'))
+    const form = additionForm(person, { tipo })
+    return () => person.postRaw('/carrinho/', form)
+  })
+  const byProgram =
+    token === undefined
+      ? undefined
+      : write('program', async name => {
+          const key = randomUUID()
+          return () => callApi(site, token, 'POST', '/lists/first/items', { name }, key)
+        })
+  const ended = Promise.all([byPage, byProgram])
+  ended.catch(() => {})
+  return {
+    written,
+    failures,
+    async goesOn() {
+      const enough = written.length + 10
+      await eventually(() => assert.ok(written.length >= enough, `${written.length} of ${enough} written`))
+    },
+    stop() {
+      isOver = true
+      return ended
+    }
+  }
+}
+
+for (const { commit, hasApi, hasSharing } of releases) {
+  forEachEngine(
+    `an upgrade from ${commit}, server by server`,
+    engine => {
+      const skip = skipWithout(commit) ?? skipWithoutBackup(engine) ?? skipWithoutHaproxy() ?? false
+      test('keeps data, backups, open pages and programs, and loses nothing written meanwhile', { skip }, async t => {
+        const old = await earlierRelease(commit)
+        const database = await freshDatabase(t, engine, { migrate: false })
+        const files = await tempFolder(t)
+        const patience = {
+          DB_CONNECT_MS: patiently(5000),
+          DB_STATEMENT_MS: patiently(5000),
+          DB_REQUEST_MS: patiently(20_000)
+        }
+        const env = { ...database.env, ...patience, FILES_DIR: files, DRAIN_MS: '1000' }
+        const run = async (args: string[], program = cliFile, where = database) => {
+          const { code, stdout, stderr } = await cli(args, { ...where.env, ...patience }, '', program)
+          assert.equal(code, 0, stderr)
+          return stdout
+        }
+        await run(['migrate'], old)
+        const servers = await Promise.all([1, 2].map(() => startServer(t, env, { cli: old })))
+        const site = await startHaproxy(t, webBalancer(servers))
+        await untilByTurns(site)
+
+        const join = async () => {
+          const client = await signedIn(t, site)
+          const token = hasApi && (await run(['token', 'add', client.account.email, '--scope', 'write'], old))
+          return { client, token: token ? token.trim() : undefined }
+        }
+        const [ana, rui, writer] = [await join(), await join(), await join()]
+        for (const tipo of ['🥖 baguete', 'Maçãs', '\\ "; \'--', 'מלפפון']) {
+          assert.equal((await ana.client.addItem({ tipo })).status, 303)
+        }
+        if (ana.token) await fillLists(site, ana.token, hasSharing ? rui.token : undefined)
+        await ana.client.get('/carrinho/')
+        const openPage = additionForm(ana.client, { tipo: 'Ovos' })
+        const readAll = async (server: { url: string }) => {
+          for (const { client } of [ana, rui]) client.moveTo(server)
+          return [await everythingOf(ana.client, ana.token), await everythingOf(rui.client, rui.token)]
+        }
+        const before = await readAll(site)
+        const backup = await restoredBackup(t, database)
+
+        const writing = startWriting(t, site, writer.client, writer.token)
+        await writing.goesOn()
+        await run(['migrate'])
+        if (hasApi) await writing.goesOn()
+        for (const server of servers) {
+          assert.equal(await server.stop(), 0)
+          await startServer(t, { ...env, PORT: String(server.port), SERVER_NAME: server.name })
+          await writing.goesOn()
+        }
+        assert.doesNotMatch(await run(['migrate']), /held back/)
+        await writing.stop()
+        t.diagnostic(`${writing.written.length} written, ${writing.failures.length} of them again`)
+        if (hasApi) assert.deepEqual(writing.failures, [])
+        assert.deepEqual((await writer.client.items()).map(({ tipo }) => tipo).sort(), writing.written.sort())
+
+        assert.deepEqual(known(before, await readAll(site)), before)
+        for (let time = 1; time <= 2; time++) {
+          assert.equal((await ana.client.postRaw('/carrinho/', openPage)).status, 303)
+        }
+        assert.equal((await ana.client.items()).filter(({ tipo }) => tipo === 'Ovos').length, 1)
+
+        await run(['migrate'], cliFile, backup)
+        // As if put back a while later: the old servers, which took their marks along, are no longer looked for in the folder.
+        await backup.query('delete from file_folders')
+        assert.deepEqual(known(before, await readAll(await startServer(t, { ...env, ...backup.env }))), before)
+      })
+    },
+    ['mariadb', 'postgres']
+  )
+}

@@ -1,0 +1,64 @@
+import { asEntry } from '../../src/lists/as-text.ts'
+import { formatQuantity } from '../../src/lists/quantity.ts'
+import { readEntries } from '../../src/lists/quick-entry/entries.ts'
+import { isComposing } from '../shared/composing.ts'
+import { make } from '../shared/dom.ts'
+import { shrink } from '../shared/shrink.ts'
+import { languageOfPage, say } from '../shared/texts.ts'
+import { readAmount, rowsOf, typeIn } from './item-rows.ts'
+
+type Language = Parameters<typeof formatQuantity>[1]
+type Save = (fields: Record<string, string>, file?: { name: string; content: Blob }) => void
+
+/** By the names of the fields on an item's page. Its note is not in a row, and stays as it is. */
+const fieldsOf = (name: string, thousandths: number, unit: string, shop: string, language: Language) => ({
+  product_type: name,
+  quantity: formatQuantity(thousandths, language),
+  unit,
+  local: shop
+})
+
+/** In the place of an item's page, which needs a connection: the item as one writes it, and a picture of it. */
+export function showEditor(panel: Element, row: Element, save: Save): void {
+  const language = languageOfPage().slice(0, 2) as Language
+  const { thousandths, unit } = readAmount(row)
+  const name = typeIn(row)
+  // What can be bought in several shops has a row in each, and what is in the basket is under none.
+  const isInOneShop =
+    !row.closest('.done') &&
+    rowsOf(row.closest('item-list') ?? document, row.getAttribute('data-item') ?? '').length === 1
+  const shop = (isInOneShop && row.closest('section')?.dataset.shop) || ''
+
+  const editor = make('div', 'editor')
+  const field = Object.assign(make('input'), {
+    value: asEntry({ name, thousandths, unit, shop, note: '', done: false }, language)
+  })
+  field.setAttribute('aria-label', say('list.edit'))
+  const button = Object.assign(make('button', '', say('item.save')), { type: 'button' })
+  const label = make('label', 'button second', say('pictures.add'))
+  const photo = Object.assign(make('input', 'unseen'), { type: 'file', accept: 'image/*' })
+  label.append(photo)
+  editor.append(field, button, label)
+
+  const saveLine = () => {
+    const read = readEntries(field.value)
+    const [entry] = read.ok ? read.entries : []
+    if (!entry) return field.focus()
+    const seen = Object.entries(fieldsOf(name, thousandths, unit, shop, language))
+    const now = fieldsOf(entry.name, entry.thousandths, entry.unit, isInOneShop ? entry.shop : '', language)
+    save({ ...now, ...Object.fromEntries(seen.map(([key, value]) => [`seen_${key}`, value])) })
+  }
+  button.addEventListener('click', saveLine)
+  field.addEventListener('keydown', event => {
+    if (event.key !== 'Enter' || isComposing(event)) return
+    // It would press the first button of the list.
+    event.preventDefault()
+    saveLine()
+  })
+  photo.addEventListener('change', async () => {
+    const [chosen] = Array.from(photo.files ?? [])
+    if (chosen) save({}, { name: 'fotografia', content: await shrink(chosen) })
+  })
+  panel.replaceChildren(editor)
+  field.focus()
+}

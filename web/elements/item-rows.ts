@@ -1,0 +1,79 @@
+// The rows of a list: what each shows, and what a tap makes of it until the server's own page comes.
+
+import { amountBeside, ONE, thousandthsOf } from '../../src/lists/quantity.ts'
+import { make } from '../shared/dom.ts'
+import { languageOfPage, say } from '../shared/texts.ts'
+
+type Language = Parameters<typeof amountBeside>[2]
+
+/** What may be bought in several shops has a row in each. */
+export const rowsOf = (list: ParentNode, id: string): Element[] =>
+  Array.from(list.querySelectorAll(`[data-item="${id}"]`))
+
+export const rowOf = (target: EventTarget | null): Element | null => (target as Element | null)?.closest('li') ?? null
+
+export const typeIn = (row: Element | undefined): string => row?.querySelector('.i')?.textContent ?? ''
+
+export const boxIn = (row: Element | null | undefined): HTMLInputElement | null =>
+  row?.querySelector<HTMLInputElement>('input[name="done"]') ?? null
+
+/** The button with the quantity. */
+export const amountIn = (row: Element | null | undefined): HTMLButtonElement | null =>
+  row?.querySelector<HTMLButtonElement>('button[name="artigo"]') ?? null
+
+/** Reads `1,5 kg`; one of what has no unit is not written. */
+export function readAmount(row: Element | undefined): { thousandths: number; unit: string } {
+  const [number = '', ...unit] = (amountIn(row)?.textContent ?? '').split(' ')
+  return { thousandths: thousandthsOf(number) ?? ONE, unit: unit.join(' ') }
+}
+
+export function showAmount(row: Element, thousandths: number): void {
+  const { unit } = readAmount(row)
+  const amount = amountBeside(thousandths, unit, languageOfPage().slice(0, 2) as Language)
+  const label = amount ? `${typeIn(row)}, ${amount}` : typeIn(row)
+  const button = amountIn(row)
+  if (!button) return
+  button.textContent = amount || '…'
+  button.classList.toggle('n', amount !== '')
+  button.setAttribute('aria-label', `${say('list.edit')} ${label}`)
+  boxIn(row)?.setAttribute('aria-label', label)
+}
+
+/** @param isGoing it is being deleted */
+export function mark(row: Element, isGoing: boolean): void {
+  row.classList.toggle('going', isGoing)
+  for (const control of [boxIn(row), amountIn(row)]) control?.setAttribute('aria-disabled', String(isGoing))
+}
+
+/** The box after that of a row which goes, or before it where it is the last. */
+export function nextBox(row: Element): HTMLInputElement | null {
+  const rows = Array.from(row.closest('item-list')?.querySelectorAll('li:not(.going)') ?? [])
+  const next = rows.find(other => row.compareDocumentPosition(other) & Node.DOCUMENT_POSITION_FOLLOWING)
+  return boxIn(next ?? rows[rows.length - 1])
+}
+
+/** A row as the server makes them, of what it has not heard of yet. */
+export function newRow(id: string, type: string, amount: string): HTMLLIElement {
+  const row = make('li', 'waits')
+  row.setAttribute('data-item', id)
+  row.id = `i-${id}`
+  const label = make('label')
+  const box = Object.assign(make('input'), { type: 'checkbox', name: 'done', value: id, autocomplete: 'off' })
+  label.append(box, make('span', 'i', type))
+  const button = Object.assign(make('button', '', amount), { name: 'artigo', value: id })
+  row.append(label, button)
+  showAmount(row, readAmount(row).thousandths)
+  return row
+}
+
+/** Where one goes on when what had the focus is gone. */
+export const firstIn = (list: Element): HTMLElement | null => list.querySelector<HTMLElement>('#empty, li input')
+
+/** Moved rows lose the focus in some browsers. */
+export function keepFocus(list: Element, focused: HTMLElement | null): void {
+  if (!focused || document.activeElement === focused) return
+  const id = rowOf(focused)?.id
+  const row = id ? list.querySelector(`#${id}`) : null
+  const same = focused.isConnected ? focused : focused.localName === 'button' ? amountIn(row) : boxIn(row)
+  ;(same ?? firstIn(list))?.focus({ preventScroll: true })
+}

@@ -1,0 +1,25 @@
+const isInBasket = (row: Element): boolean => row.closest('.done') !== null
+
+/**
+ * Remembers where the rows of a list are, before it changes. The function that it returns scrolls so that those in sight are there
+ * again, which not all browsers do by themselves, and some do for the row that has the focus, wherever it went.
+ */
+export function holdRows(list: Element): () => void {
+  const isAtTop = scrollY <= 0
+  const rows = Array.from(list.querySelectorAll('li'), row => ({
+    id: row.id,
+    wasInBasket: isInBasket(row),
+    top: row.getBoundingClientRect().top
+  }))
+
+  return () => {
+    const stays = ({ id, wasInBasket }: (typeof rows)[number]) => {
+      const row = document.getElementById(id)
+      return row !== null && isInBasket(row) === wasInBasket
+    }
+    // At the top, what is new is to be seen.
+    const anchor = rows.find(row => row.top >= 0 && row.top < innerHeight && stays(row))
+    const row = anchor && document.getElementById(anchor.id)
+    if (row) scrollBy(0, isAtTop ? -scrollY : row.getBoundingClientRect().top - anchor.top)
+  }
+}

@@ -1,0 +1,81 @@
+import { askOnce, readJson } from './ask.ts'
+
+/** The server says something every 3 s (src/features/live/stream.ts). */
+const silentMs = 8_000
+const firstWaitMs = 1_000
+const longestWaitMs = 30_000
+
+/** The number of a list's latest change; null: it is no longer there for whoever is signed in. */
+export interface ListVersion {
+  list: number
+  version: number | null
+}
+
+/**
+ * Tells of each change of the account's lists, and that the one on this page, whose number is `own`, is gone. Only while the page is
+ * seen: a browser opens six connections to a site, for all its tabs. Where something on the way cuts streams, or keeps them to
+ * itself, the same address is asked for an answer, and then the stream is tried again, ever more seldom.
+ */
+export function watchLists(own: () => number, tell: (news: ListVersion) => void): void {
+  let source: EventSource | undefined
+  let timer: number | undefined
+  let waitMs = firstWaitMs
+
+  /** These are all there are. */
+  const compare = (lists: readonly ListVersion[]) => {
+    if (!lists.some(({ list }) => list === own())) tell({ list: own(), version: null })
+  }
+  const later = (act: () => void, ms: number) => {
+    clearTimeout(timer)
+    timer = window.setTimeout(act, ms)
+  }
+  const close = () => {
+    clearTimeout(timer)
+    source?.close()
+    source = undefined
+  }
+  const fail = async () => {
+    close()
+    const answer = await askOnce('/eventos', { headers: { accept: 'application/json' }, withinMs: silentMs })
+    // Opened again meanwhile; or nobody is signed in, which the next tap finds out.
+    if (source || document.hidden || answer?.status === 401) return
+    if (answer?.ok) {
+      const lists = readJson(answer).lists as ListVersion[]
+      for (const news of lists) tell(news)
+      compare(lists)
+    }
+    later(open, waitMs * (0.75 + Math.random() / 2))
+    waitMs = Math.min(2 * waitMs, longestWaitMs)
+  }
+  const open = () => {
+    close()
+    if (document.hidden) return
+    const opened = new EventSource('/eventos')
+    source = opened
+    const listen = () => later(() => void fail(), silentMs)
+    const heard: ListVersion[] = []
+    const hear = ({ type, data }: MessageEvent<string>) => {
+      waitMs = firstWaitMs
+      listen()
+      if (type === 'list') {
+        heard.push(JSON.parse(data))
+        tell(JSON.parse(data))
+      } else if (type === 'ready') compare(heard)
+    }
+    for (const type of ['list', 'ready', 'alive'])
+      opened.addEventListener(type, event => hear(event as MessageEvent<string>))
+    // After an answer that is no stream the browser does not come again by itself.
+    opened.addEventListener('error', () => {
+      if (opened === source && opened.readyState === EventSource.CLOSED) void fail()
+    })
+    listen()
+  }
+  const begin = () => {
+    waitMs = firstWaitMs
+    open()
+  }
+
+  document.addEventListener('visibilitychange', begin)
+  addEventListener('online', begin)
+  begin()
+}

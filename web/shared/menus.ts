@@ -1,0 +1,44 @@
+/**
+ * Menus are `<details class="menu">`, which open and close by themselves. Here they close, too, by Escape and once somebody goes
+ * elsewhere. A tap on a row that closes a menu, or an item's panel, does nothing else.
+ */
+
+const closeMenus = (isOver: (menu: Element) => boolean): void => {
+  for (const menu of document.querySelectorAll('details.menu[open]')) if (isOver(menu)) menu.removeAttribute('open')
+}
+
+/** The tap under way began on a row while something was open: asked then, as it is closed before the click comes. */
+let isClosing = false
+
+addEventListener(
+  'pointerdown',
+  ({ target }) => {
+    const open = document.querySelector('details.menu[open], .items .panel')
+    isClosing = open !== null && !open.contains(target as Node) && (target as Element).closest('.items label') !== null
+  },
+  true
+)
+
+addEventListener(
+  'click',
+  event => {
+    // A click of the keyboard has no tap before it.
+    if (isClosing && event.detail > 0) event.preventDefault()
+    isClosing = false
+  },
+  true
+)
+
+for (const gone of ['click', 'focusin']) {
+  addEventListener(gone, ({ target }) => closeMenus(menu => !menu.contains(target as Node)), true)
+}
+
+addEventListener('keydown', ({ key }) => {
+  if (key !== 'Escape') return
+  closeMenus(menu => {
+    if (menu.contains(document.activeElement)) menu.querySelector('summary')?.focus()
+    return true
+  })
+})
+
+export {}
