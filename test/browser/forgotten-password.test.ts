@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { before, describe, test } from 'node:test'
 import { languages, translator } from '../../src/i18n/index.ts'
-import { type Mailbox, newMailbox } from '../helper/mailbox.ts'
+import { type Mailbox, newMailbox, skipRetryWait } from '../helper/mailbox.ts'
 import { Client, type Env, eventually, suiteScope } from '../helper.ts'
 import { axeFindings, browserSite, openPage, outgrownElements, smallTargets, suiteOptions } from './browser.ts'
 
@@ -42,7 +42,7 @@ describe('a forgotten password', { ...suiteOptions, concurrency: 1 }, () => {
         assert.ok(Number(mail?.tries) > 0)
       })
       await mailbox.open(scope)
-      await site.database.query('update mails set due_at = 0')
+      await skipRetryWait(site.database)
       const link = await mailbox.resetLink(email)
       const [mail] = await mailbox.to(email)
       assert.equal(mail?.headers.get('subject'), say('mail.reset.subject'))

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { before, test } from 'node:test'
-import { type Mailbox, newMailbox } from '../helper/mailbox.ts'
+import { type Mailbox, newMailbox, skipRetryWait } from '../helper/mailbox.ts'
 import {
   Client,
   eventually,
@@ -26,8 +26,6 @@ forEachEngine('mail', engine => {
 
   const waiting = () => database.query('select due_at, tries from mails')
   const isSent = () => eventually(async () => assert.deepEqual(await waiting(), []))
-  /** As if the time had come for whatever was put off. */
-  const letTimePass = () => database.query('update mails set due_at = 0')
 
   const askFor = async (server: TestServer, email: string) => {
     const client = new Client(scope, server)
@@ -78,8 +76,11 @@ forEachEngine('mail', engine => {
          values ('m${n}', ${id}, 'password', 'pt', 'a${n}@example.org', ${now}, ${now}, 0)`
       )
     }
+    const release = hold()
     await mailbox.open(scope)
-    await letTimePass()
+    await eventually(() => assert.ok(mailbox.offered > 0))
+    await skipRetryWait(database)
+    release()
     await isSent()
     assert.deepEqual(
       mailbox.mails.map(({ to }) => to).sort(),
@@ -94,7 +95,8 @@ forEachEngine('mail', engine => {
     const [row] = await waiting()
     assert.ok(Number(row?.due_at) > Date.now(), 'nobody else has it until then')
     release()
-    await letTimePass()
+    // The dead server's claim runs out.
+    await database.query('update mails set due_at = 0')
     const ids = (await mailbox.to(email, 2)).map(({ headers }) => headers.get('message-id'))
     assert.equal(ids[0], ids[1])
     await isSent()
@@ -126,7 +128,7 @@ forEachEngine('mail', engine => {
     })
     await eventually(async () => assert.equal((await waiting()).length, 1))
     mailbox.answers = async () => undefined
-    await letTimePass()
+    await skipRetryWait(database)
     await mailbox.to(full)
     await isSent()
     assert.ok(!mailbox.mails.some(({ to }) => to === gone))

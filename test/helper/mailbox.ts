@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { text } from 'node:stream/consumers'
 import { before } from 'node:test'
 import { SMTPServer } from 'smtp-server'
-import { freshDatabase } from './databases.ts'
+import { freshDatabase, type TestDatabase } from './databases.ts'
 import type { Engine } from './engines.ts'
 import { isFast } from './fast.ts'
 import { eventually } from './patience.ts'
@@ -91,6 +91,14 @@ export class Mailbox {
 
 /** One that nobody has opened yet. */
 export const newMailbox = async (): Promise<Mailbox> => new Mailbox(await freePort())
+
+/**
+ * Ends the wait of mails whose first tries failed. A mail that a server is sending is due in two minutes and is left alone: a second
+ * server would send it, too.
+ */
+export async function skipRetryWait(database: TestDatabase): Promise<void> {
+  await database.query(`update mails set due_at = 0 where due_at < ${Date.now() + 60_000}`)
+}
 
 /** As `sharedSite`, with a mail server. */
 export function siteWithMail(engine: Engine, env: Env = {}): Site & { mailbox: Mailbox } {
