@@ -15,7 +15,7 @@ const packages = {
   nginx: 'nginx',
   apache: 'apache2',
   caddy: 'caddy',
-  chromium: 'chromium',
+  chromium: 'chromium-headless-shell',
   // What single tests use: a compiler, certificates, limits, the databases' own programs for backups, a pooler, what reads units, a small
   // system's shell.
   tools: 'gcc libc6-dev openssl util-linux mariadb-client postgresql-client pgbouncer systemd busybox'
@@ -43,7 +43,7 @@ function osRelease() {
 export function installable(missing) {
   const release = osRelease()
   if (process.getuid?.() !== 0 || !/^ID(_LIKE)?=.*\b(debian|ubuntu)\b/m.test(release)) return []
-  // Ubuntu's chromium package is a pointer to a snap, which does not run in most places tests run.
+  // Ubuntu has Chromium only as a snap, which does not run in most places tests run.
   return missing.filter(name => packages[name] && !(name === 'chromium' && /^ID=ubuntu/m.test(release)))
 }
 

@@ -83,7 +83,9 @@ const find = {
   nginx: () => findBinary(['nginx']),
   apache: () => findBinary(['apache2']),
   caddy: () => findBinary(['caddy']),
+  // The headless shell is what Playwright runs by default: the whole browser draws a window of its own for each test.
   chromium: () =>
+    findBinary(['chromium-headless-shell']) ??
     findBinary(['chromium', 'chromium-browser', 'google-chrome-stable', 'google-chrome', 'chrome']) ??
     macApps.find(isExecutable),
   tools: () => tools.every(name => findBinary([name], postgresFolders())) && tools.join(',')
