@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs'
 import { cp, mkdir, readFile, symlink, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
+import { skipUnlessInCi } from './engines.ts'
 import { root } from './processes.ts'
 import { type Scope, tempFolder } from './scope.ts'
 
@@ -42,4 +43,8 @@ export async function earlierRelease(commit: string): Promise<string> {
 
 /** Why an earlier release cannot be started here; undefined when it can. */
 export const skipWithout = (commit: string): string | undefined =>
-  spawnSync('git', ['cat-file', '-e', commit], { cwd: root }).status === 0 ? undefined : 'its commit was not cloned'
+  skipUnlessInCi(
+    spawnSync('git', ['cat-file', '-e', commit], { cwd: root }).status === 0
+      ? undefined
+      : `the commit ${commit} was not cloned`
+  )

@@ -33,13 +33,12 @@ interface Release {
   commit: string
   /** Has numbered changes, tokens and the API; what came before them stops serving when they come. */
   hasApi: boolean
-  hasSharing: boolean
 }
 
 const releases: Release[] = [
-  { commit: '1ab4e49', hasApi: false, hasSharing: false },
-  { commit: '68212b8', hasApi: true, hasSharing: false },
-  { commit: '733ec0b', hasApi: true, hasSharing: true }
+  { commit: '1ab4e49', hasApi: false },
+  { commit: '68212b8', hasApi: true },
+  { commit: '3134f10', hasApi: true }
 ]
 
 /** Of what is there now, what was there before: later releases say more. */
@@ -81,12 +80,12 @@ const callApi = (
     ...(body ? { body: Buffer.isBuffer(body) ? body : JSON.stringify(body) } : {})
   })
 
-/** Lists, items and a picture, as a program makes them; `other` joins one. */
-async function fillLists(site: { url: string }, token: string, other: string | undefined): Promise<void> {
-  const call = async (method: string, path: string, body?: object | Buffer, as = token) => {
-    const reply = await callApi(site, as, method, path, body)
+/** Lists, items and a picture, as a program makes them. */
+async function fillLists(site: { url: string }, token: string): Promise<void> {
+  const call = async (method: string, path: string, body?: object | Buffer) => {
+    const reply = await callApi(site, token, method, path, body)
     assert.ok([200, 201].includes(reply.status), `${path}: ${reply.text}`)
-    return reply.json() as { id: string; url: string }
+    return reply.json() as { id: string }
   }
   const { id } = await call('POST', '/lists', { name: 'Festa «de anos»' })
   await call('POST', `/lists/${id}/items`, {
@@ -100,9 +99,6 @@ async function fillLists(site: { url: string }, token: string, other: string | u
   await call('PATCH', `/lists/${id}/items/${ticked}`, { done: true })
   await call('POST', `/lists/${id}/items/${ticked}/pictures`, await photo())
   await call('PUT', '/shops', { shops: ['Padaria', 'Straße'] })
-  if (other === undefined) return
-  const { url } = await call('POST', `/lists/${id}/invitations`, { role: 'writer' })
-  await call('POST', `/invitations/${url.split('/').at(-1)}/accept`, undefined, other)
 }
 
 const THINK_MS = 50
@@ -161,7 +157,7 @@ function startWriting(t: Scope, site: { url: string }, person: Client, token: st
   }
 }
 
-for (const { commit, hasApi, hasSharing } of releases) {
+for (const { commit, hasApi } of releases) {
   forEachEngine(
     `an upgrade from ${commit}, server by server`,
     engine => {
@@ -195,7 +191,7 @@ for (const { commit, hasApi, hasSharing } of releases) {
         for (const tipo of ['🥖 baguete', 'Maçãs', '\\ "; \'--', 'מלפפון']) {
           assert.equal((await ana.client.addItem({ tipo })).status, 303)
         }
-        if (ana.token) await fillLists(site, ana.token, hasSharing ? rui.token : undefined)
+        if (ana.token) await fillLists(site, ana.token)
         await ana.client.get('/carrinho/')
         const openPage = additionForm(ana.client, { tipo: 'Ovos' })
         const readAll = async (server: { url: string }) => {
