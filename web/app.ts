@@ -2,6 +2,7 @@
 // reloads, and keeps trying when a server does not answer.
 
 import './elements/toast-region.ts'
+import { restoreDraft } from './elements/draft.ts'
 import { ItemList } from './elements/item-list.ts'
 import { ListChanges } from './elements/list-changes.ts'
 import './elements/quantity-stepper.ts'
@@ -49,6 +50,7 @@ if (list) {
   })
 }
 
+restoreDraft()
 const entry = document.querySelector<HTMLTextAreaElement>('#quick textarea')
 const fetchHints = (): Promise<Partial<typeof import('./hints.ts')>> => import('./hints.ts').catch(() => ({}))
 ListChanges.editing = fetchHints

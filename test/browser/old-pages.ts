@@ -28,15 +28,13 @@ export async function openOldPage(
   const folder = join(FOLDER, commit)
   const scripts = readdirSync(folder).filter(name => name.endsWith('.js'))
   await client.get('/carrinho/')
-  const shown = (attribute: string) => new RegExp(` ${attribute}="(\\d+)"`).exec(client.page)?.[1] ?? ''
+  const account = / data-user="(\d+)"/.exec(client.page)?.[1] ?? ''
   const items = (await client.items()) as unknown as OldItem[]
   const idOf = (tipo: string) => String(items.find(item => item.tipo === tipo)?.id)
   const html = readFileSync(join(folder, file), 'utf8')
     .replaceAll('~token~', client.csrf() ?? '')
     .replaceAll('~key~', randomUUID())
-    .replaceAll('~account~', shown('data-user'))
-    .replaceAll('~list~', shown('list'))
-    .replaceAll('~listVersion~', shown('version'))
+    .replaceAll('~account~', account)
     .replaceAll('~version~', String(items.find(({ tipo }) => tipo === 'Pão')?.version))
     .replace(/~(Leite|Pão)~/g, (_, tipo: string) => idOf(tipo))
     // Of the other files it needs none.

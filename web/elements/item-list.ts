@@ -4,6 +4,7 @@ import { accountOfPage } from '../shared/account.ts'
 import { ask, sleep } from '../shared/ask.ts'
 import { parsePage, setText } from '../shared/dom.ts'
 import type { ListVersion } from '../shared/list-news.ts'
+import { isWriting, reloadWithDraft } from './draft.ts'
 import { fillBasket, isShown, markWaiting, showEntries } from './entry-effects.ts'
 import { ItemPanel } from './item-panel.ts'
 import { amountIn, keepFocus, rowOf } from './item-rows.ts'
@@ -124,10 +125,13 @@ export class ItemList extends HTMLElement {
     // Another account was signed in meanwhile, in another tab.
     const isOther = page.body.dataset.user !== accountOfPage()
     if (isOther && outbox.waiting.length > 0) return goToLogin()
-    // Or another release made the page, for another script.
-    if (isOther || isGone || scriptOf(page) !== scriptOf(document)) return location.reload()
+    if (isOther || isGone) return location.reload()
+    // Another release's rows need its script, and so a reload, which waits while it would interrupt or lose something.
+    const isOtherRelease = scriptOf(page) !== scriptOf(document)
+    if (isOtherRelease && (this.panel.isOpen || isWriting() || !outbox.isLasting)) this.stayPut()
     // Somebody went on meanwhile: another one follows when that has come to rest.
     if (this.restMs() > 0) return this.refreshWhenQuiet()
+    if (isOtherRelease) return reloadWithDraft()
     this.served = answer.text
     delete document.body.dataset.saved
     this.show(page, morph)

@@ -86,6 +86,10 @@ export class ItemPanel {
     this.panel = undefined
   }
 
+  get isOpen(): boolean {
+    return this.panel !== undefined
+  }
+
   private get row(): Element | null {
     return rowOf(this.panel ?? null)
   }
