@@ -22,9 +22,9 @@ const FIRST_WAIT_MS = 10_000
 const LONGEST_WAIT_MS = 60 * 60_000
 const GIVE_UP_MS = 24 * 60 * 60_000
 
-/** Until the next try: longer after each, and differently long for mails that failed together. */
+/** Until the next try: longer after each, and differently long for mails that failed together. PostgreSQL takes no fraction. */
 const retryMs = (tries: number): number =>
-  Math.min(LONGEST_WAIT_MS, FIRST_WAIT_MS * 2 ** (tries - 1)) * (0.75 + Math.random() / 4)
+  Math.round(Math.min(LONGEST_WAIT_MS, FIRST_WAIT_MS * 2 ** (tries - 1)) * (0.75 + Math.random() / 4))
 
 interface Parts {
   store: Store
@@ -72,7 +72,12 @@ export function startMailing({ store, lifecycle, mail: config, log }: Parts): ()
     const claim = store.beginJob('mail')
     // Where an answer was lost it may be this server's all the same: then it waits until that is over, and is not sent twice.
     if (!(await claim.repeatable(() => store.mails.putOff(claim, found, mine)))) return
+    await sendClaimed(mine).catch(error =>
+      log('warn', { mail: mine.id, err: error }, 'what became of a mail was not saved: it will be sent again')
+    )
+  }
 
+  const sendClaimed = async (mine: MailRow): Promise<void> => {
     const about = { mail: mine.id, kind: mine.kind, account: mine.accountId, tries: mine.tries }
     const tryAgain = (afterMs: number, tries: number) => {
       const db = store.beginJob('mail')
@@ -86,7 +91,7 @@ export function startMailing({ store, lifecycle, mail: config, log }: Parts): ()
         log('info', about, 'a mail was sent')
       }
     } catch (error) {
-      if (ending.signal.aborted) return void (await tryAgain(0, found.tries))
+      if (ending.signal.aborted) return void (await tryAgain(0, mine.tries - 1))
       const { refused, why } = explain(error)
       if (!refused && Date.now() - mine.queuedAt < GIVE_UP_MS) {
         const waitMs = retryMs(mine.tries)

@@ -126,7 +126,10 @@ forEachEngine('mail', engine => {
       assert.match(log, /"answer":"550 5\.1\.1".*a mail was refused/)
       assert.match(log, /"answer":"452 4\.2\.2".*a mail was not sent yet/)
     })
-    await eventually(async () => assert.equal((await waiting()).length, 1))
+    await eventually(async () => {
+      const isSoon = (await waiting()).map(({ due_at }) => Number(due_at) <= Date.now() + 10_000)
+      assert.deepEqual(isSoon, [true], 'one mail waits, for ten seconds at most')
+    })
     mailbox.answers = async () => undefined
     await skipRetryWait(database)
     await mailbox.to(full)
