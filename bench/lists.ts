@@ -1,6 +1,7 @@
 /**
  * `npm run bench -- lists`, or `lists mariadb`: on each database, in one run,
- * - a page, a tick and an addition beside a million items and 100,000 accounts of others, to the same without them;
+ * - a page, a tick, an addition and the memory of a grown site, to those of a small one. The grown site has 100,000 accounts, a
+ *   million items, a list of 10,000, a long history and 500 open streams;
  * - a list with 100,000 changes in its history, to a new one;
  * - a list of as many items as it takes.
  * Requests go one after the other, and rounds alternate between the two that are compared. Processor time of web server and
@@ -11,16 +12,16 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { Agent, request } from 'node:http'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { setTimeout as sleep } from 'node:timers/promises'
 // @ts-expect-error: plain JavaScript, as npm test needs it before anything is installed
 import { startServers } from '../scripts/servers.mjs'
 import { SHOWN_ROWS } from '../src/features/items/shown-list.ts'
 import { MAX_ITEMS } from '../src/lists/item-schema.ts'
-import { type Clock, clockOf, usedSince } from './cpu.ts'
+import { type Clock, clockOf, untilIdle, usedSince } from './cpu.ts'
 import { figure, median, quantile, report } from './figures.ts'
 import { PASSWORD } from './fill.ts'
 import { type Running, runCli, start } from './processes.ts'
 import { emailOf, type Filled, openMariadb, openPostgres, openSqlite } from './scale-fill.ts'
+import { openStreams, STREAMS } from './streams.ts'
 import { Visitor } from './visitor.ts'
 
 const ACCOUNTS = Number(process.env.LISTS_ACCOUNTS ?? 100_000)
@@ -39,6 +40,7 @@ const SHORT = 1
 const LONG_LIST = 2
 const OLD = 3
 const NEW = 4
+const FIRST_LISTENER = 100
 const FIRST_ITEM = 500_000_000
 const SHOPS = ['Mercearia', 'Padaria', 'Talho', 'Mercado']
 
@@ -65,8 +67,7 @@ async function measureEngine(engine: Engine, server: string | undefined): Promis
   const undo: (() => unknown)[] = []
   try {
     const [alone, crowded] = [await side(engine, server, 'alone', undo), await side(engine, server, 'crowded', undo)]
-    await crowded.db.addAccounts(1000, ACCOUNTS)
-    await crowded.db.addItems(1000, ACCOUNTS, ITEMS)
+    await grow(crowded.db)
     for (const { db } of [alone, crowded]) await db.sizes()
     await untilIdle(crowded.databasePid)
     await compareCrowd(engine, alone, crowded)
@@ -105,14 +106,20 @@ async function side(engine: Engine, server: string | undefined, name: string, un
   undo.unshift(() => db.end())
   await db.addAccounts(SHORT, NEW - SHORT + 1)
   await fillList(db, SHORT, 20, 20)
-  await fillList(db, LONG_LIST, MAX_ITEMS, MAX_ITEMS)
-  await fillList(db, OLD, 30, CHANGES)
-  await fillList(db, NEW, 30, 60)
-  // Somewhere to move items to.
-  await db.run(`insert into lists (id, owner_id, name, version, created_at) values (900, ${LONG_LIST}, 'Festa', 0, 0)`)
+  await db.addAccounts(FIRST_LISTENER, STREAMS)
   const app = await start(env)
   undo.unshift(() => app.stop())
   return { app, db, databasePid: await db.pid() }
+}
+
+async function grow(db: Filled): Promise<void> {
+  await fillList(db, LONG_LIST, MAX_ITEMS, MAX_ITEMS)
+  await fillList(db, OLD, 30, CHANGES)
+  await fillList(db, NEW, 30, 60)
+  // The page that moves items needs a second list.
+  await db.run(`insert into lists (id, owner_id, name, version, created_at) values (900, ${LONG_LIST}, 'Festa', 0, 0)`)
+  await db.addAccounts(1000, ACCOUNTS)
+  await db.addItems(1000, ACCOUNTS, ITEMS)
 }
 
 /** So many items by shops, and a history that is longer: they are ticked and unticked. */
@@ -162,15 +169,6 @@ async function inBatches(count: number, row: (n: number) => string, insert: (val
   for (let from = 0; from < count; from += 1000) {
     const rows = Array.from({ length: Math.min(1000, count - from) }, (_, n) => row(from + n))
     await insert(rows.join(', '))
-  }
-}
-
-async function untilIdle(pid: number | undefined): Promise<void> {
-  if (pid === undefined) return
-  for (let second = 0; second < 60; second++) {
-    const before = clockOf(pid)
-    await sleep(1000)
-    if (usedSince(before, clockOf(pid)) <= 20) return
   }
 }
 
@@ -229,12 +227,12 @@ async function visitorOf({ app }: Side, account: number): Promise<Visitor> {
 const open = (visitor: Visitor, path: string): Act => {
   return () => send(visitor, path, 'text/html')
 }
-const tick = (visitor: Visitor): Act => {
+const tick = (visitor: Visitor, account: number): Act => {
   let isDone = false
   return () => {
     isDone = !isDone
     return send(visitor, '/carrinho/marcar', 'application/json', {
-      [isDone ? 'done' : 'open']: String(FIRST_ITEM + SHORT * 1_000_000)
+      [isDone ? 'done' : 'open']: String(FIRST_ITEM + account * 1_000_000)
     })
   }
 }
@@ -246,11 +244,26 @@ const add =
 async function compareCrowd(engine: Engine, alone: Side, crowded: Side): Promise<void> {
   const sides: [Side, Side] = [alone, crowded]
   const [one, other] = [await visitorOf(alone, SHORT), await visitorOf(crowded, SHORT)]
-  const beside = `${names[engine]}, beside ${figure(ITEMS)} items and ${figure(ACCOUNTS)} accounts of others`
+  // The listeners log in on both sites, so that both web servers have done the same work.
+  const cookies: string[] = []
+  for (let account = FIRST_LISTENER; account < FIRST_LISTENER + STREAMS; account++) {
+    const [, listener] = await Promise.all([visitorOf(alone, account), visitorOf(crowded, account)])
+    cookies.push(listener.cookie)
+  }
+  const close = await openStreams(crowded.app.url, cookies)
+  const beside = `${names[engine]}, beside ${figure(ITEMS)} items, ${figure(ACCOUNTS)} accounts and ${STREAMS} streams`
   const page = '/carrinho/'
   await compare(`${beside}: the list page`, sides, [open(one, page), open(other, page)])
-  await compare(`${beside}: a tick`, sides, [tick(one), tick(other)])
+  await compare(`${beside}: a tick`, sides, [tick(one, SHORT), tick(other, SHORT)])
   await compare(`${beside}: an addition`, sides, [add(one), add(other)])
+  const [small, grown] = [alone.app.residentMb(), crowded.app.residentMb()]
+  close()
+  report(
+    `${beside}: the web server's memory`,
+    `${figure(grown / small)} (${figure(small)} and ${figure(grown)} MB)`,
+    'at most 1.10',
+    grown / small <= 1.1
+  )
 }
 
 async function compareHistories(engine: Engine, side: Side): Promise<void> {
@@ -283,6 +296,8 @@ async function compareHistories(engine: Engine, side: Side): Promise<void> {
       true
     )
   }
+  await compare(`${after}: a tick`, sides, [tick(fresh, NEW), tick(old, OLD)])
+  await compare(`${after}: an addition`, sides, [add(fresh), add(old)])
 }
 
 async function measureLong(engine: Engine, side: Side): Promise<void> {
@@ -300,7 +315,7 @@ async function measureLong(engine: Engine, side: Side): Promise<void> {
     const act = open(visitor, path)
     await costOf(side, act, 10)
     const costs: Cost[] = []
-    for (let round = 0; round < ROUNDS; round++) costs.push(await costOf(side, act, 3))
+    for (let round = 0; round < ROUNDS; round++) costs.push(await costOf(side, act, 1))
     const waits = costs.map(cost => cost.waitMs)
     const cpuMs = median(costs.map(cost => cost.cpuMs))
     report(

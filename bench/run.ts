@@ -2,6 +2,7 @@
  * `npm run bench`: the figures of docs/performance.md. Processor time counts, as other work on the machine makes it little longer,
  * while it makes everything else wait; what is a ratio compares two things of the same run.
  */
+import { get } from 'node:http'
 import { brotliDecompressSync } from 'node:zlib'
 import argon2 from 'argon2'
 import autocannon from 'autocannon'
@@ -72,7 +73,7 @@ async function main() {
     const { url: mariadb, drop } = await freshDatabase(servers.env.CARRINHO_TEST_MARIADB, 'bench')
     cleanups.push(drop)
     const serve = async (url: string) => {
-      const env = { DB_HOST: url, SESSION_SECRET: SECRET, DRAIN_MS: '0' }
+      const env = { DB_HOST: url, SESSION_SECRET: SECRET, DRAIN_MS: '0', SIGNUP_LIMIT: '1000' }
       const app = await start(env)
       running.push(app)
       return app
@@ -255,10 +256,7 @@ async function measureLogin(app: Running, signedIn: Visitor): Promise<void> {
 
 async function measureFirstVisit(app: Running, visitor: Visitor): Promise<void> {
   const headers = { cookie: visitor.cookie, 'accept-encoding': 'br' }
-  const transferred = async (path: string) => {
-    const answer = await rawFetch(app.url + path, headers)
-    return answer
-  }
+  const transferred = (path: string) => rawFetch(app.url + path, headers)
   const page = await transferred('/carrinho/')
   const html = page.encoding === 'br' ? brotliDecompressSync(page.body).toString() : page.body.toString()
   // But for what is fetched when somebody begins to write.
@@ -269,8 +267,7 @@ async function measureFirstVisit(app: Running, visitor: Visitor): Promise<void> 
   report('first visit of the list, all it loads, brotli', `${figure(kb)} KB`, 'under 30 KB', kb < 30)
 }
 
-async function rawFetch(url: string, headers: Record<string, string>): Promise<{ body: Buffer; encoding: string }> {
-  const { get } = await import('node:http')
+function rawFetch(url: string, headers: Record<string, string>): Promise<{ body: Buffer; encoding: string }> {
   return new Promise((resolve, reject) => {
     get(url, { headers }, response => {
       const chunks: Buffer[] = []

@@ -1,5 +1,4 @@
 /** `npm run bench -- together`: what it costs that several people use a list, and have it open. */
-import { get } from 'node:http'
 import { setTimeout as sleep } from 'node:timers/promises'
 import autocannon from 'autocannon'
 import { Browser } from '../lab/workload/browser.ts'
@@ -9,14 +8,12 @@ import { signUp } from '../lab/workload/sign-up.ts'
 import { clockOf, usedSince } from './cpu.ts'
 import { figure, median, report } from './figures.ts'
 import type { Running } from './processes.ts'
+import { openStreams, STREAMS } from './streams.ts'
 
 const PEOPLE = 10
 const ITEMS = 20
 const ROUNDS = 9
 const PAGES = 1000
-const STREAMS = 500
-/** An account may have no more. */
-const OF_ACCOUNT = 20
 const QUIET_MS = 10_000
 
 let accounts = 0
@@ -87,23 +84,19 @@ async function comparePages(app: Running): Promise<void> {
 
 async function measureStreams(app: Running): Promise<void> {
   const people: Browser[] = []
-  while (people.length < STREAMS / OF_ACCOUNT) people.push(await newPerson(app.url))
+  while (people.length < STREAMS) people.push(await newPerson(app.url))
   await sleep(QUIET_MS)
   const before = app.residentMb()
-  const open = people.flatMap(({ cookie }) =>
-    Array.from({ length: OF_ACCOUNT }, () =>
-      get(`${app.url}/eventos`, { headers: { cookie, accept: 'text/event-stream' }, agent: false }, answer =>
-        answer.resume()
-      )
-    )
+  const close = await openStreams(
+    app.url,
+    people.map(({ cookie }) => cookie)
   )
-  for (const stream of open) stream.on('error', () => {})
   await sleep(5_000)
   const clock = clockOf(app.pid)
   await sleep(QUIET_MS)
   const share = usedSince(clock, clockOf(app.pid)) / QUIET_MS
   const mb = app.residentMb() - before
-  for (const stream of open) stream.destroy()
+  close()
   report(`${STREAMS} open streams: memory more`, `${figure(mb)} MB`, 'at most 40 MB', mb <= 40)
   report(
     `${STREAMS} open streams while nothing happens: of one processor`,

@@ -1,0 +1,23 @@
+import { once } from 'node:events'
+import { get, type IncomingMessage } from 'node:http'
+
+export const STREAMS = 500
+
+/**
+ * Opens the stream of live updates once for each cookie, as a page does. Returns a function that closes them all, and throws if
+ * one had ended before: the figures would then be of fewer streams than they say.
+ */
+export async function openStreams(site: string, cookies: readonly string[]): Promise<() => void> {
+  const streams: IncomingMessage[] = []
+  for (const cookie of cookies) {
+    const request = get(`${site}/eventos`, { headers: { cookie, accept: 'text/event-stream' }, agent: false })
+    const [stream] = (await once(request, 'response')) as [IncomingMessage]
+    if (stream.statusCode !== 200) throw new Error(`a stream was answered with ${stream.statusCode}`)
+    streams.push(stream.resume())
+  }
+  return () => {
+    const ended = streams.filter(stream => stream.destroyed).length
+    for (const stream of streams) stream.destroy()
+    if (ended > 0) throw new Error(`${ended} streams ended while they were measured`)
+  }
+}
