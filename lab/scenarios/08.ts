@@ -2,7 +2,6 @@ import { STATE_REACHED } from '../budgets.ts'
 import { countBy } from '../checker/tally.ts'
 import { claimForgeriesDropped, claimNothingLost, claimSurvived } from '../common-claims.ts'
 import { kill } from '../faults/index.ts'
-import { claimFirstStartGoesOn } from '../first-start.ts'
 import type { Host } from '../network.ts'
 import {
   findHostsOfPostgres,
@@ -13,6 +12,7 @@ import {
   queryPostgres,
   waitForAllAttached
 } from '../postgres.ts'
+import { claimHostsStartAgain } from '../postgres-starts.ts'
 import type { FaultRecord } from '../report/result.ts'
 import type { Scenario } from '../scenario.ts'
 import { ifReached, type Stage } from '../stage.ts'
@@ -123,7 +123,7 @@ export const scenario: Scenario = {
 
     await stage.stopWorkload()
     await claimNothingLost(stage)
-    await claimFirstStartGoesOn(stage)
+    await claimHostsStartAgain(stage)
   }
 }
 

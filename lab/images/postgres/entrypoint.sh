@@ -5,6 +5,7 @@
 #  - a host that was primary starts as one only when another host answers, none is primary, and none has a later timeline.
 #    Where another was promoted meanwhile, it rewinds to that one's history and becomes its standby. One whose database nobody
 #    has copied yet need not ask: nobody else can have been promoted, and the empty hosts wait for it.
+#  - when all hosts wait by these rules, no server runs that they could ask. The former primary with the latest timeline starts.
 #  - an empty host copies the primary; the first of PG_NODES begins a new database when nobody else has one.
 set -eu
 data=/var/lib/postgresql/data
@@ -61,10 +62,26 @@ diverged() {
   history=$(ls "$data"/pg_wal/*.history 2>/dev/null | sort | tail -n 1)
   [ -n "$history" ] || return 1
   control=$(as_postgres pg_controldata "$data")
-  own=$(echo "$control" | sed -n "s/^Latest checkpoint's TimeLineID: *//p")
-  at=$(echo "$control" | sed -n 's/^Latest checkpoint location: *//p')
-  fork=$(awk -v own="$own" '$1 == own { print $2 }' "$history")
-  [ -n "$fork" ] && [ "$(position "$at")" -gt "$(position "$fork")" ]
+  field() { echo "$control" | sed -n "s/^$1: *//p"; }
+  fork_of() { awk -v timeline="$1" '$1 == timeline { print $2 }' "$history"; }
+  # A checkpoint's location is where its record begins, so one at the fork itself is already past it.
+  fork=$(fork_of "$(field "Latest checkpoint's TimeLineID")")
+  [ -n "$fork" ] && [ "$(position "$(field 'Latest checkpoint location')")" -ge "$(position "$fork")" ] && return
+  fork=$(fork_of "$(field "Min recovery ending loc's timeline")")
+  [ -n "$fork" ] && [ "$(position "$(field 'Minimum recovery ending location')")" -gt "$(position "$fork")" ]
+}
+
+# A host that waits has no server running, so it tells the others on this port: the timeline on which it was primary, or 0.
+waiting_port=5431
+announcer=
+announce_waiting() { socat -U "TCP-LISTEN:$waiting_port,fork,reuseaddr" "EXEC:echo $1" & announcer=$!; }
+
+all_others_wait_behind() {
+  for node in $PG_NODES; do
+    [ "$node" = "$me" ] && continue
+    theirs=$(socat -u -T 1 "TCP:$node:$waiting_port,connect-timeout=1" - 2>/dev/null) || return 1
+    [ -n "$theirs" ] && [ "$theirs" -lt "$(timeline)" ] || return 1
+  done
 }
 
 rewind() {
@@ -113,6 +130,7 @@ if [ ! -s "$data/PG_VERSION" ]; then
   done
 elif [ ! -e "$data/standby.signal" ] && [ ! -e "$uncopied" ]; then
   said=
+  announce_waiting "$(timeline)"
   while :; do
     look_around
     if [ -n "$primary" ]; then
@@ -120,13 +138,16 @@ elif [ ! -e "$data/standby.signal" ] && [ ! -e "$uncopied" ]; then
       break
     fi
     if [ $answering -gt 0 ] && [ "$latest" -le "$(timeline)" ]; then say 'nobody was promoted: primary as before'; break; fi
+    if all_others_wait_behind; then say 'all hosts wait, and this one was promoted last: primary as before'; break; fi
     now="waiting: $answering of the others answer, latest timeline $latest, mine $(timeline)"
     [ "$now" != "$said" ] && say "$now" && said=$now
     sleep 1 & wait $!
   done
 elif [ -e "$data/standby.signal" ] && diverged; then
+  announce_waiting 0
   until look_around && [ -n "$primary" ] && rewind; do sleep 1 & wait $!; done
 fi
+[ -z "$announcer" ] || kill "$announcer"
 
 # Whom to ask first was for the failover of that time, and a copy has it from another host.
 sed -i '/^primary_conninfo/d' "$data/postgresql.auto.conf"
