@@ -45,8 +45,8 @@ describe('what is written down', () => {
     })
   }
 
-  test('README maps every folder of the house, and nothing else', () => {
-    const map = /## The house\n+```\n([\s\S]*?)```/.exec(read('README.md'))?.[1] ?? ''
+  test('README maps every folder of the code, and nothing else', () => {
+    const map = /## The code\n+```\n([\s\S]*?)```/.exec(read('README.md'))?.[1] ?? ''
     const named = map
       .split('\n')
       .filter(Boolean)
