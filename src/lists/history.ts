@@ -1,10 +1,10 @@
 import type { Store } from '../open-store.ts'
 import type { DbSession } from '../store/db-session.ts'
 import type { ListAccess } from './access.ts'
-import { differenceOf, type ItemContent, isTouched } from './change-detail.ts'
+import { differenceOf, isTouched } from './change-detail.ts'
 import type { Change, NamedChange } from './history-queries.ts'
 import { wholeOf } from './quantity.ts'
-import { contentOf, type Item } from './rows.ts'
+import { contentsById, type Item } from './rows.ts'
 import { isUndoable, otherThan, UNDO_MS, undoRules, wind } from './undoing.ts'
 
 export { UNDO_MS } from './undoing.ts'
@@ -119,7 +119,7 @@ export function historyRules(store: Store) {
     ): Promise<{ version: number; items: Item[] } | undefined> {
       const now = await items.onList(db, list)
       if (!now || version > now.list.version || version < 0) return undefined
-      const then = new Map<number, ItemContent>(now.items.map(item => [item.id, contentOf(item)]))
+      const then = contentsById(now.items)
       let reached = now.list.version
       for await (const change of history.back(db, now.list.id, { after: version, before: now.list.version + 1 })) {
         wind(then, change.detail.items)
@@ -148,7 +148,7 @@ export function historyRules(store: Store) {
       const found = known ?? (await items.some(db, { ownerId: accountId, id: listId }, ids))
       const then = new Map(found.map(item => [item.id, item]))
       if (ids.every(id => (then.get(id)?.version ?? Number.POSITIVE_INFINITY) <= version)) return then
-      const contents = new Map<number, ItemContent>(found.map(item => [item.id, contentOf(item)]))
+      const contents = contentsById(found)
       const wanted = new Set(ids)
       const concerning = ({ detail }: Change) => detail.items.filter(it => wanted.has(it.id) && isTouched(it))
       for await (const change of history.back(db, listId, { after: version, before: Number.MAX_SAFE_INTEGER })) {

@@ -3,7 +3,7 @@ import type { DbSession } from '../store/db-session.ts'
 import { CalledOff } from '../store/failures.ts'
 import type { ChangeKind } from '../store/tables.ts'
 import { isFirst, type ListAccess, type Role } from './access.ts'
-import { type ItemContent, type ListContent, reversed } from './change-detail.ts'
+import { type ListContent, reversed } from './change-detail.ts'
 import { askedBy, type Done, isStale, type Outcome, type Refused, resultOf, type Seen, versionsOf } from './changes.ts'
 import { UNDO_MS } from './history.ts'
 import { type ListInfo, listInfo } from './items.ts'
@@ -200,8 +200,10 @@ export function listRules({ lists, changes, history, members }: Store) {
           if (count >= MAX_LISTS) throw new CalledOff({ status: 'tooManyLists' })
           // A removed list cannot be changed, so its latest change is its removal.
           const [drop] = await history.between(tx, list.id, { after: 0, before: version, limit: 1 })
-          const back = reversed(drop?.detail.items ?? [])
-          for (const item of back) await listRows.putBack(tx, list, item.id, item.after as ItemContent)
+          // MariaDB does not show this transaction a removal that came after its first read. It was not removed then.
+          if (drop?.version !== version - 1) throw new CalledOff({ status: 'noList' })
+          const back = reversed(drop.detail.items)
+          await listRows.putBack(tx, list, back)
           await listRows.setList(tx, list, { removedAt: null })
           return write(list, {
             kind: 'restore',

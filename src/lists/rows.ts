@@ -42,6 +42,9 @@ export const contentOf = ({
   thousandths
 }: ItemContent): ItemContent => ({ uid, type, unit, shop, note, doneAt, pictures, thousandths })
 
+export const contentsById = (all: readonly Item[]): Map<number, ItemContent> =>
+  new Map(all.map(item => [item.id, contentOf(item)]))
+
 export type ListRow = typeof lists.$inferSelect
 
 /** The account's first list, which is there before it has a row: with its first change. */
@@ -95,6 +98,12 @@ const stored = ({ version }: OpenList, content: ItemContent) => ({
   quantity: wholeOf(content.thousandths),
   version
 })
+
+async function insertAll(tx: Db, rows: (typeof items.$inferInsert)[]): Promise<void> {
+  for (let at = 0; at < rows.length; at += ROWS_AT_ONCE) {
+    await tx.insert(items).values(rows.slice(at, at + ROWS_AT_ONCE))
+  }
+}
 
 /** What a change does to the rows of a list and its items, in its transaction. */
 export const listRows = {
@@ -180,17 +189,24 @@ export const listRows = {
     const [only] = rows
     if (!only) return []
     if (rows.length === 1) return [await tx.insertReturningId(items, only)]
-    for (let at = 0; at < rows.length; at += ROWS_AT_ONCE) {
-      await tx.insert(items).values(rows.slice(at, at + ROWS_AT_ONCE))
-    }
+    await insertAll(tx, rows)
     const isNew = and(isOn(list), eq(items.version, list.version))
     const added = await tx.select({ id: items.id }).from(items).where(isNew).orderBy(asc(items.id))
     return added.map(({ id }) => id)
   },
 
-  /** Under the number that it had; false where that is on another list. */
-  putBack: async (tx: Db, list: OpenList, id: number, content: ItemContent): Promise<boolean> =>
-    (await tx.insertNew(items, { ...stored(list, content), ...placeOf(list), id })).affectedRows === 1,
+  /** Adds removed items again, under their old ids. Skips those that are on some list by now, and returns whether none was. */
+  async putBack(tx: Db, list: OpenList, back: readonly Pick<ItemChange, 'id' | 'after'>[]): Promise<boolean> {
+    if (back.length === 0) return true
+    const ids = padded(back.map(({ id }) => id))
+    const found = await tx.select({ id: items.id }).from(items).where(inArray(items.id, ids))
+    const taken = new Set(found.map(({ id }) => id))
+    const rows = back
+      .filter(({ id }) => !taken.has(id))
+      .map(({ id, after }) => ({ ...stored(list, after as ItemContent), ...placeOf(list), id }))
+    await insertAll(tx, rows)
+    return taken.size === 0
+  },
 
   async set(tx: Db, list: OpenList, id: number, content: ItemContent): Promise<void> {
     await tx

@@ -13,7 +13,7 @@ import {
 } from './change-detail.ts'
 import { askedBy, type Done, type Refused, resultOf } from './changes.ts'
 import type { Change, NamedChange } from './history-queries.ts'
-import { contentOf, listContentOf, listRows, type OpenList } from './rows.ts'
+import { contentOf, contentsById, listContentOf, listRows, type OpenList } from './rows.ts'
 
 /** How long a change can be taken back. */
 export const UNDO_MS = 30 * 24 * 60 * 60_000
@@ -71,12 +71,12 @@ export function undoRules({ accounts, changes, history, members }: Store) {
       if (item !== undefined && after === null) removed.push(id)
     }
     await listRows.remove(tx, list, removed)
-    for (const { id, before, after } of wanted) {
-      if (after === null) continue
+    for (const { id, after } of wanted) {
       const item = found.get(id)
-      if (before !== null && item) await listRows.set(tx, list, id, { ...contentOf(item), ...after })
-      else if (!(await listRows.putBack(tx, list, id, after as ItemContent))) throw no('overtaken')
+      if (item && after) await listRows.set(tx, list, id, { ...contentOf(item), ...after })
     }
+    const missing = wanted.filter(({ before }) => before === null)
+    if (!(await listRows.putBack(tx, list, missing))) throw no('overtaken')
   }
 
   /** Undoes what a change did to the list itself, such as to its name. */
@@ -195,9 +195,8 @@ export function undoRules({ accounts, changes, history, members }: Store) {
       const asked = askedBy(list.actorId, key, 'undo since', list.id, version)
       const outcome = await changes.decide<NotUndone>(db, asked, list, async (tx, list) => {
         if (version >= list.version - 1) throw no('notThere')
-        const then = new Map<number, ItemContent>()
-        const now = new Map((await listRows.all(tx, list)).map(item => [item.id, item]))
-        for (const item of now.values()) then.set(item.id, contentOf(item))
+        const now = contentsById(await listRows.all(tx, list))
+        const then = new Map(now)
         const moved = new Set<number>()
         let oldest: Change | undefined
         for await (const change of history.back(tx, list.id, { after: version, before: list.version })) {
@@ -205,23 +204,14 @@ export function undoRules({ accounts, changes, history, members }: Store) {
           wind(then, change.detail.items)
           if (change.detail.pair) for (const { id } of change.detail.items) moved.add(id)
         }
-        if (oldest?.version !== version + 1) throw no('tooOld')
-        if (oldest.at < asked.at - UNDO_MS) throw no('tooOld')
+        if (oldest?.version !== version + 1 || oldest.at < asked.at - UNDO_MS) throw no('tooOld')
         if ([...moved].some(id => then.has(id) !== now.has(id))) throw no('moved')
-        const added = [...now.values()].filter(({ id }) => !then.has(id))
-        const done = await listRows.removeAll(tx, list, added)
-        for (const [id, content] of then) {
-          const item = now.get(id)
-          if (!item) {
-            if (!(await listRows.putBack(tx, list, id, content))) throw no('overtaken')
-            done.push({ id, before: null, after: content })
-          } else {
-            const change = differenceOf(contentOf(item), content)
-            if (!change) continue
-            await listRows.set(tx, list, id, content)
-            done.push({ id, ...change })
-          }
-        }
+        const done = [...new Set([...now.keys(), ...then.keys()])].flatMap((id): ItemChange[] => {
+          const [before = null, after = null] = [now.get(id), then.get(id)]
+          const change = before && after ? differenceOf(before, after) : { before, after }
+          return change ? [{ id, ...change }] : []
+        })
+        await apply(tx, list, done)
         await history.markUndone(tx, list, { after: version, before: list.version })
         return { kind: 'undo', detail: { items: done, since: version } }
       })
@@ -238,21 +228,13 @@ export function undoRules({ accounts, changes, history, members }: Store) {
       [list, other, goes]
     ] as const) {
       if (moved.length === 0) continue
-      const found = await listRows.some(
-        tx,
-        from,
-        moved.map(({ id }) => id)
-      )
+      const ids = moved.map(({ id }) => id)
+      const found = await listRows.some(tx, from, ids)
       for (const { id, before, after } of moved) {
         const item = found.get(id)
         if (!item || !isStill(item, (before ?? after) as ItemContent)) throw no('overtaken')
       }
-      await listRows.move(
-        tx,
-        from,
-        to,
-        moved.map(({ id }) => id)
-      )
+      await listRows.move(tx, from, to, ids)
     }
   }
 }

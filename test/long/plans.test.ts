@@ -323,7 +323,7 @@ async function askAll(store: Store): Promise<string[]> {
     await rows.hasUid(tx, list, ['u1'])
     await rows.add(tx, list, [content()])
     await rows.add(tx, list, [content(), content()])
-    await rows.putBack(tx, list, item.id, content())
+    await rows.putBack(tx, list, [{ id: item.id, after: content() }])
     await rows.set(tx, list, item.id, content())
     await rows.tick(tx, list, [item.id], now)
     await rows.tickAll(tx, list, { done: [], open: [item.id], at: now })

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { ownList } from '../../src/lists/access.ts'
-import { MAX_LISTS } from '../../src/lists/lists.ts'
+import { listRules, MAX_LISTS } from '../../src/lists/lists.ts'
 import { family, thing, versionOf } from '../helper/families.ts'
 import { cases, forEachEngine } from '../helper.ts'
 
@@ -161,4 +161,21 @@ forEachEngine('lists', engine => {
     assert.equal((await one.lists.make(one.db, accountId, { name: 'x' }, 'k')).status, 'done')
     assert.deepEqual(await one.lists.restore(one.db, ownList(accountId, some?.id ?? 0)), { status: 'tooManyLists' })
   })
+
+  // SQLite runs its transactions one after the other.
+  if (engine !== 'sqlite') {
+    test('a list that is deleted in the middle of a request to restore it loses no item', async () => {
+      const where = await make(await site.addAccount(), 'Festa')
+      await add(where, thing('Bolo'))
+      await one.lists.rename(one.db, where, 'Natal')
+      const { lists } = one.store
+      const openRemoved: typeof lists.openRemoved = async (...asked) => {
+        await two.lists.remove(two.db, where)
+        return lists.openRemoved(...asked)
+      }
+      await listRules({ ...one.store, lists: { ...lists, openRemoved } }).restore(one.db, where)
+      await one.lists.restore(one.db, where)
+      assert.deepEqual(await names(where), ['Bolo 2'])
+    })
+  }
 })
