@@ -1,4 +1,4 @@
-import { and, desc, eq, exists, gt, isNull, lt, ne, or } from 'drizzle-orm'
+import { and, desc, eq, exists, gt, isNull, lt, ne, notInArray, or } from 'drizzle-orm'
 import type { Db } from '../store/db.ts'
 import { accounts, type ChangeKind, changes, lists } from '../store/tables.ts'
 import { isList, type ListRef } from './access.ts'
@@ -104,11 +104,11 @@ export const historyStore = {
   },
 
   /** Those between two numbers that were not taken back yet are, by this change. */
-  async markUndone(tx: Db, { id, version }: OpenList, range: Range): Promise<void> {
+  async markUndone(tx: Db, { id, version }: OpenList, range: Range, except?: ChangeKind[]): Promise<void> {
     await tx
       .update(changes)
       .set({ undoneBy: version })
-      .where(and(isBetween(id, range), isNull(changes.undoneBy)))
+      .where(and(isBetween(id, range), isNull(changes.undoneBy), except && notInArray(changes.kind, except)))
   },
 
   /** What change `by` took back is so no more. */

@@ -5,7 +5,7 @@ import { differenceOf, isTouched } from './change-detail.ts'
 import type { Change, NamedChange } from './history-queries.ts'
 import { wholeOf } from './quantity.ts'
 import { contentsById, type Item } from './rows.ts'
-import { isUndoable, otherThan, UNDO_MS, undoRules, wind } from './undoing.ts'
+import { canUndo, otherThan, undoRules, wind } from './undoing.ts'
 
 export { UNDO_MS } from './undoing.ts'
 
@@ -16,7 +16,6 @@ const MAX_SEARCHED = 1000
 const MAX_SINCE = 2000
 
 export interface HistoryEntry extends NamedChange {
-  /** Whether undoing it may be tried. It can still fail if the same items were changed since. */
   canUndo: boolean
 }
 
@@ -57,12 +56,8 @@ export function historyRules(store: Store) {
     ): Promise<{ entries: HistoryEntry[]; older: number | undefined }> {
       const read = await history.page(db, list, { before, limit: limit + 1 })
       const shown = read.slice(0, limit)
-      const oldest = Date.now() - UNDO_MS
       return {
-        entries: shown.map(change => ({
-          ...change,
-          canUndo: change.undoneBy === null && change.at >= oldest && isUndoable(change)
-        })),
+        entries: shown.map(change => ({ ...change, canUndo: canUndo(change, list.role) })),
         older: read.length > limit ? shown.at(-1)?.version : undefined
       }
     },
@@ -75,8 +70,7 @@ export function historyRules(store: Store) {
       const change = latest.find(one => touchedBy(one).length > 0)
       if (!change) return undefined
       const gone = touchedBy(change).filter(({ after }) => after === null)
-      const canUndo = change.undoneBy === null && change.at >= Date.now() - UNDO_MS
-      if (!canUndo || gone.length < wanted.size) return undefined
+      if (!canUndo(change, list.role) || gone.length < wanted.size) return undefined
       const { version, detail } = change
       const who = otherThan(list, change)
       return { version, type: gone[0]?.before?.type ?? '', isMove: detail.pair !== undefined, who }

@@ -111,9 +111,9 @@ export const memberStore = {
     return row?.n ?? 0
   },
 
-  /** False where they are one already. */
-  add: async (tx: Db, row: typeof members.$inferSelect): Promise<boolean> =>
-    (await tx.insertNew(members, row)).affectedRows === 1,
+  async add(tx: Db, row: typeof members.$inferSelect): Promise<void> {
+    await tx.insertNew(members, row)
+  },
 
   async roleIn(tx: Db, listId: number, accountId: number): Promise<MemberRole | undefined> {
     const [found] = await tx.select({ role: members.role }).from(members).where(isMember(listId, accountId))

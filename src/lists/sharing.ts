@@ -8,6 +8,7 @@ import { askedBy, type Decision, type Done, type Refused, resultOf } from './cha
 import type { FoundInvitation, InvitationRow, Member } from './member-queries.ts'
 import { handOnPictures } from './pictures/queries.ts'
 import { listRows } from './rows.ts'
+import { UNDO_MS } from './undoing.ts'
 
 export type { Member } from './member-queries.ts'
 
@@ -40,6 +41,8 @@ export interface Invitation extends FoundInvitation {
   closed: Closed | undefined
 }
 
+type NotJoined = { status: 'member'; listId: number } | { status: Closed | 'tooManyMembers' }
+
 export type Sharing = ReturnType<typeof sharingRules>
 
 const closedOf = ({ revokedAt, usedAt, isReusable, expiresAt }: InvitationRow, now: number): Closed | undefined => {
@@ -49,7 +52,7 @@ const closedOf = ({ revokedAt, usedAt, isReusable, expiresAt }: InvitationRow, n
 }
 
 /** Who uses a list: inviting, joining, leaving. Each is a numbered change of the list, so that its history tells of it. */
-export function sharingRules({ changes, members, accounts }: Store) {
+export function sharingRules({ changes, members, accounts, history }: Store) {
   const nameOf = async (tx: Db, accountId: number) => (await accounts.findIdentity(tx, accountId))?.name ?? ''
 
   const told = async (tx: Db, id: number, before: Role | null, after: Role | null): Promise<Decision> => ({
@@ -73,7 +76,13 @@ export function sharingRules({ changes, members, accounts }: Store) {
     const outcome = await changes.decide<{ status: 'notThere' }>(db, asked, list, async (tx, open) => {
       const before = await members.roleIn(tx, open.id, to)
       if (before === undefined) throw new CalledOff({ status: 'notThere' })
-      await handOnPictures(tx, await listRows.all(tx, open), { from: open.ownerId, to })
+      const pictured: { pictures: string | null }[] = await listRows.all(tx, open)
+      // The new owner also needs the pictures that an undo can bring back.
+      for await (const { at, detail } of history.back(tx, open.id, { after: 0, before: open.version })) {
+        if (at < asked.at - UNDO_MS) break
+        for (const item of detail.items) if (item.before?.pictures) pictured.push({ pictures: item.before.pictures })
+      }
+      await handOnPictures(tx, pictured, { from: open.ownerId, to })
       await listRows.giveTo(tx, open, to)
       await members.remove(tx, open.id, to)
       if (!isLeaving) {
@@ -105,7 +114,7 @@ export function sharingRules({ changes, members, accounts }: Store) {
 
     /**
      * Makes a link, whose token is told now and never again. The same request again gives the same invitation another token, as
-     * the one before may never have arrived; `reused` when it was accepted.
+     * the one before may never have arrived; `reused` when it was accepted, or had other terms.
      */
     async invite(
       db: DbSession,
@@ -120,32 +129,39 @@ export function sharingRules({ changes, members, accounts }: Store) {
       const now = Date.now()
       const token = newKey()
       const id = digest(list.actorId, isGuest ? 'guest link' : 'invite', key)
-      const expiresAt = now + days * DAY_MS
+      const lastsMs = days * DAY_MS
       const unit = async (tx: Db) => {
         const listId = await listRows.ensure(tx, list, now)
         const open = await members.openInvitations(tx, listId, now)
-        const row = { id, hash: digest(token), listId, role, createdAt: now, expiresAt }
-        const whole = {
-          ...row,
+        const row = {
+          ...{ id, hash: digest(token), listId, role, createdAt: now, expiresAt: now + lastsMs },
           isReusable: isReusable || isGuest ? 1 : 0,
           isGuest: isGuest ? 1 : 0,
           usedAt: null,
           revokedAt: null
         }
-        if (open.some(one => one.id === id)) return members.replaceUnused(tx, whole, now - SHOWN_AGAIN_MS)
+        const earlier = open.find(one => one.id === id)
+        if (earlier) {
+          const isSame =
+            earlier.role === role &&
+            earlier.isReusable === row.isReusable &&
+            earlier.expiresAt - earlier.createdAt === lastsMs
+          if (isSame && (await members.replaceUnused(tx, row, now - SHOWN_AGAIN_MS))) return earlier
+          throw new CalledOff({ status: 'reused' })
+        }
         if (open.length >= MAX_INVITATIONS) throw new CalledOff({ status: 'tooManyInvitations' })
         if (!isGuest && (await members.count(tx, listId)) >= MAX_MEMBERS) {
           throw new CalledOff({ status: 'tooManyMembers' })
         }
-        await members.addInvitation(tx, whole)
-        return true
+        await members.addInvitation(tx, row)
+        return row
       }
       try {
-        const isMade = await db.repeatable(() => db.transaction(unit))
-        return isMade ? { status: 'done', id, token, expiresAt } : { status: 'reused' }
+        const { expiresAt } = await db.repeatable(() => db.transaction(unit))
+        return { status: 'done', id, token, expiresAt }
       } catch (error) {
         if (error instanceof CalledOff)
-          return error.outcome as { status: 'noList' | 'tooManyInvitations' | 'tooManyMembers' }
+          return error.outcome as Refused | { status: 'tooManyInvitations' | 'tooManyMembers' }
         if (db.isDuplicate(error)) return { status: 'reused' }
         throw error
       }
@@ -176,28 +192,20 @@ export function sharingRules({ changes, members, accounts }: Store) {
       (await members.roleOn(db, listId, accountId)) !== undefined,
 
     /** Lets somebody in who has a link. Who is on the list already stays what they are, and the link can still be used. */
-    async accept(
-      db: DbSession,
-      accountId: number,
-      token: string,
-      key?: string
-    ): Promise<Done | { status: 'member'; listId: number } | Refused | { status: Closed | 'tooManyMembers' }> {
+    async accept(db: DbSession, accountId: number, token: string, key?: string): Promise<Done | Refused | NotJoined> {
       const invitation = await findInvitation(db, token)
       if (!invitation) return { status: 'noList' }
       const { id, listId, ownerId, role } = invitation
       if (await members.roleOn(db, listId, accountId)) return { status: 'member', listId }
       const asked = askedBy(accountId, key, 'join', id)
-      const outcome = await changes.decide<{ status: Closed | 'tooManyMembers' }>(
-        db,
-        asked,
-        { ownerId, id: listId },
-        async (tx, open) => {
-          if (!(await members.use(tx, id, asked.at))) throw new CalledOff({ status: invitation.closed ?? 'used' })
-          if ((await members.count(tx, open.id)) >= MAX_MEMBERS) throw new CalledOff({ status: 'tooManyMembers' })
-          await members.add(tx, { listId, accountId, role, joinedAt: asked.at })
-          return told(tx, accountId, null, role)
-        }
-      )
+      const outcome = await changes.decide<NotJoined>(db, asked, { ownerId, id: listId }, async (tx, open) => {
+        // Another request of the same person may have been faster.
+        if (await members.roleIn(tx, listId, accountId)) throw new CalledOff({ status: 'member', listId })
+        if (!(await members.use(tx, id, asked.at))) throw new CalledOff({ status: invitation.closed ?? 'used' })
+        if ((await members.count(tx, open.id)) >= MAX_MEMBERS) throw new CalledOff({ status: 'tooManyMembers' })
+        await members.add(tx, { listId, accountId, role, joinedAt: asked.at })
+        return told(tx, accountId, null, role)
+      })
       return resultOf(outcome, () => ({}))
     },
 
@@ -228,8 +236,11 @@ export function sharingRules({ changes, members, accounts }: Store) {
 
     /** Before an account goes: each of its lists that others use is somebody's who stays. */
     async handOverAll(db: DbSession, accountId: number): Promise<void> {
-      for (const [listId, heir] of await members.heirs(db, accountId)) {
-        await handOver(db, ownList(accountId, listId), heir, { isLeaving: true })
+      // An heir may leave meanwhile, and the list then goes to the next one.
+      while (true) {
+        const heirs = await members.heirs(db, accountId)
+        if (heirs.size === 0) return
+        for (const [listId, heir] of heirs) await handOver(db, ownList(accountId, listId), heir, { isLeaving: true })
       }
     }
   }

@@ -2,7 +2,7 @@ import type { Store } from '../open-store.ts'
 import type { Db, DbSession } from '../store/db-session.ts'
 import { CalledOff } from '../store/failures.ts'
 import type { ChangeKind } from '../store/tables.ts'
-import type { ListAccess } from './access.ts'
+import type { ListAccess, Role } from './access.ts'
 import {
   differenceOf,
   type ItemChange,
@@ -19,7 +19,7 @@ import { contentOf, contentsById, listContentOf, listRows, type OpenList } from 
 export const UNDO_MS = 30 * 24 * 60 * 60_000
 
 /**
- * Why a change was not undone. `notThere`: there is no such change, or it changed nothing. `undone`: it was undone before.
+ * Why a change was not undone. `notThere`: this person has no such change to undo. `undone`: it was undone before.
  * `tooOld`: it is older than 30 days. `overtaken`: the same items were changed since. `moved`: going back to a version would
  * undo half of a move between two lists. There being too many items is no reason: undoing may exceed MAX_ITEMS.
  */
@@ -37,11 +37,18 @@ const MAX_TICKS = 100
 
 const no = (status: NotUndone['status']) => new CalledOff<NotUndone>({ status })
 
-/** Changes of the list itself. All others are undone by what they did to items. */
-const OF_LISTS: readonly ChangeKind[] = ['rename', 'template', 'away', 'back']
+/** Changes of the list itself that can be undone. Deleting and restoring it have rules of their own. */
+const LIST_SETTINGS: readonly ChangeKind[] = ['rename', 'template', 'away', 'back']
+/** Going back to a version concerns the items alone: these changes stay in force. */
+const NOT_OF_ITEMS: ChangeKind[] = [...LIST_SETTINGS, 'make', 'drop', 'restore', 'member']
 
-export const isUndoable = ({ detail, kind }: Change): boolean =>
-  detail.items.some(isTouched) || (detail.list !== undefined && OF_LISTS.includes(kind))
+/** Only the owner may change the list itself, so only the owner may undo that. */
+const isUndoable = ({ detail, kind }: Change, role: Role): boolean =>
+  detail.list ? role === 'owner' && LIST_SETTINGS.includes(kind) : detail.items.some(isTouched)
+
+/** Whether an undo may be tried. It still fails if the same items were changed since. */
+export const canUndo = (change: Change, role: Role): boolean =>
+  change.undoneBy === null && change.at >= Date.now() - UNDO_MS && isUndoable(change, role)
 
 /** Whether the fields that a change set still have its values. Of a tick the moment does not count, as clocks differ. */
 const isStill = (item: ItemContent, after: Partial<ItemContent>): boolean =>
@@ -91,9 +98,6 @@ export function undoRules({ accounts, changes, history, members }: Store) {
     await listRows.setList(tx, list, before)
   }
 
-  const find = async (db: Db, { id }: OpenList, version: number): Promise<Change | undefined> =>
-    (await history.between(db, id, { after: version - 1, before: version + 1, limit: 1 }))[0]
-
   /** Marks a change as undone. If it was an undo itself, what that had undone is in force again, and loses its mark. */
   const mark = async (tx: Db, list: OpenList, { version, detail }: Change) => {
     await history.markUndone(tx, list, { after: version - 1, before: version + 1 })
@@ -110,8 +114,9 @@ export function undoRules({ accounts, changes, history, members }: Store) {
     if (at < now - UNDO_MS) throw no('tooOld')
   }
 
-  const takeBack = async (tx: Db, list: OpenList, change: Change | undefined, at: number): Promise<Change> => {
-    if (!change || change.version >= list.version || !isUndoable(change)) throw no('notThere')
+  const takeBack = async (tx: Db, list: OpenList, version: number, role: Role, at: number): Promise<Change> => {
+    const [change] = await history.between(tx, list.id, { after: version - 1, before: version + 1, limit: 1 })
+    if (!change || change.version >= list.version || !isUndoable(change, role)) throw no('notThere')
     check(change, at)
     await mark(tx, list, change)
     return change
@@ -121,6 +126,7 @@ export function undoRules({ accounts, changes, history, members }: Store) {
     /** Undoes one change. That is a change, too, and can be undone. */
     async undo(db: DbSession, list: ListAccess, version: number, key?: string): Promise<UndoOutcome> {
       const asked = askedBy(list.actorId, key, 'undo', list.id, version)
+      const { role } = list
       // Undoing a move needs both lists, and only the change knows the other one.
       const [before] = await history.page(db, list, { before: version + 1, limit: 1 })
       const asWas = before?.version === version ? before : undefined
@@ -128,10 +134,10 @@ export function undoRules({ accounts, changes, history, members }: Store) {
       const refs = [list, ...(pair ? [await members.accessTo(db, list.actorId, pair.listId)] : [])]
       const outcome = await changes.compose<NotUndone>(db, asked, async (tx, write) => {
         const [list, other] = (await listRows.open(tx, refs, asked.at)) as [OpenList, OpenList | undefined]
-        const change = await takeBack(tx, list, await find(tx, list, version), asked.at)
+        const change = await takeBack(tx, list, version, role, asked.at)
         const back = reversed(change.detail.items)
         if (pair && other) {
-          const half = await takeBack(tx, other, await find(tx, other, pair.version), asked.at)
+          const half = await takeBack(tx, other, pair.version, role, asked.at)
           await moveBack(tx, list, other, back)
           await write(
             other,
@@ -174,13 +180,14 @@ export function undoRules({ accounts, changes, history, members }: Store) {
       const outcome = await changes.decide<NotUndone>(db, asked, where, async (tx, list) => {
         if (last >= list.version || last - first >= MAX_TICKS) throw no('notThere')
         const range = { after: first - 1, before: last + 1 }
-        const ticks = (await history.between(tx, list.id, { ...range, limit: MAX_TICKS })).filter(isUndoable)
+        const all = await history.between(tx, list.id, { ...range, limit: MAX_TICKS })
+        const ticks = all.filter(({ detail }) => detail.list || detail.items.some(isTouched))
         if (ticks.length === 0 || ticks.some(({ kind }) => kind !== 'tick')) throw no('notThere')
         for (const change of ticks) check(change, asked.at)
         makerId = ticks[0]?.accountId ?? makerId
         const back = ticks.flatMap(({ detail }) => reversed(detail.items))
         await apply(tx, list, back)
-        await history.markUndone(tx, list, range)
+        await history.markUndone(tx, list, range, NOT_OF_ITEMS)
         return { kind: 'undo', detail: { items: back, undoes: last, since: first - 1 } }
       })
       const maker = makerId === where.actorId ? undefined : await accounts.findIdentity(db, makerId)
@@ -212,7 +219,7 @@ export function undoRules({ accounts, changes, history, members }: Store) {
           return change ? [{ id, ...change }] : []
         })
         await apply(tx, list, done)
-        await history.markUndone(tx, list, { after: version, before: list.version })
+        await history.markUndone(tx, list, { after: version, before: list.version }, NOT_OF_ITEMS)
         return { kind: 'undo', detail: { items: done, since: version } }
       })
       return resultOf(outcome, ({ detail }) => ({ kind: 'undo' as const, items: detail.items }))

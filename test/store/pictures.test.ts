@@ -7,6 +7,7 @@ import { ownList } from '../../src/lists/access.ts'
 import { hashesIn } from '../../src/lists/pictures/hashes.ts'
 import { pictureRules } from '../../src/lists/pictures/rules.ts'
 import { sweep } from '../../src/lists/pictures/sweep.ts'
+import { sharingRules } from '../../src/lists/sharing.ts'
 import { family, versionOf } from '../helper/families.ts'
 import { cases, filesIn, folderOfFiles, forEachEngine, hashOf, photo } from '../helper.ts'
 
@@ -137,5 +138,19 @@ forEachEngine('pictures and their files', engine => {
     assert.equal(await rulesOn(1).fileOf(two.db, stranger, hash, false), undefined)
     assert.equal((await one.carts.move(one.db, where, [id], other.id)).status, 'done')
     assert.deepEqual(hashesIn((await item(other, id)).pictures), [hash, second])
+  })
+
+  test('an item that is brought back after its list was handed over has its picture', async () => {
+    const { where, ids } = await listWith('queijo')
+    const { hash } = await addPhoto(where, ids[0] as number)
+    const removed = await one.carts.removeItems(one.db, where, ids)
+    assert.ok('listId' in removed)
+    const { listId, version } = removed
+    const accountId = await site.addAccount()
+    await one.store.members.add(one.db, { listId, accountId, role: 'writer', joinedAt: 1 })
+    await sharingRules(one.store).handOver(one.db, where, accountId)
+    const theirs = ownList(accountId, listId)
+    assert.equal((await one.history.undo(one.db, theirs, version)).status, 'done')
+    assert.equal(await rulesOn(0).fileOf(one.db, theirs, hash, false), hash)
   })
 })

@@ -1,0 +1,96 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { type ListAccess, ownList } from '../../src/lists/access.ts'
+import { sharingRules } from '../../src/lists/sharing.ts'
+import { family, thing, versionOf } from '../helper/families.ts'
+import { forEachEngine } from '../helper.ts'
+
+forEachEngine('a shared list', engine => {
+  const { site, one, two, make, add, names, view } = family(engine)
+  const sharing = () => sharingRules(one.store)
+  const terms = { role: 'writer', days: 7, isReusable: false } as const
+
+  const newList = async () => make(await site.addAccount(), 'Festa')
+  const invite = async (list: ListAccess, isReusable = false) => {
+    const made = await sharing().invite(one.db, list, { ...terms, isReusable })
+    assert.ok('token' in made)
+    return made.token
+  }
+  const addWriter = async (list: ListAccess) => {
+    const accountId = await site.addAccount()
+    await sharing().accept(one.db, accountId, await invite(list))
+    return one.store.members.accessTo(one.db, accountId, list.id)
+  }
+  const historyOf = async (list: ListAccess) => (await one.history.page(one.db, list)).entries
+
+  test('is renamed, archived and made a template by its owner alone, also by way of undo', async () => {
+    const list = await newList()
+    const writer = await addWriter(list)
+    for (const change of [
+      () => one.lists.rename(one.db, list, 'Natal'),
+      () => one.lists.setTemplate(one.db, list, true),
+      () => one.lists.putAway(one.db, list)
+    ]) {
+      const version = versionOf(await change())
+      assert.equal((await two.history.undo(two.db, writer, version)).status, 'notThere')
+      assert.equal((await historyOf(writer))[0]?.canUndo, false)
+      assert.equal((await one.history.undo(one.db, list, version)).status, 'done')
+    }
+  })
+
+  test('that was restored cannot be deleted again by an undo', async () => {
+    const list = await newList()
+    const writer = await addWriter(list)
+    await add(list, thing('Bolo'))
+    await one.lists.remove(one.db, list)
+    const restored = versionOf(await one.lists.restore(one.db, list))
+    for (const who of [writer, list]) assert.equal((await one.history.undo(one.db, who, restored)).status, 'notThere')
+    assert.deepEqual(await names(list), ['Bolo 2'])
+  })
+
+  test('keeps its name and members when its items go back to a version, and the history says so', async () => {
+    const list = await newList()
+    await addWriter(list)
+    const renamed = versionOf(await one.lists.rename(one.db, list, 'Natal'))
+    await add(list, thing('Bolo'))
+    await one.history.undoSince(one.db, list, 1)
+    assert.equal((await view(list)).list.name, 'Natal')
+    const undone = (await historyOf(list)).filter(({ undoneBy }) => undoneBy !== null).map(({ kind }) => kind)
+    assert.deepEqual(undone, ['add'])
+    assert.equal((await one.history.undo(one.db, list, renamed)).status, 'done')
+  })
+
+  test('gives no link for the key of an invitation with other terms', async () => {
+    const list = await newList()
+    const first = await sharing().invite(one.db, list, terms, 'key')
+    for (const other of [{ role: 'reader' }, { days: 1 }, { isReusable: true }] as const) {
+      assert.equal((await sharing().invite(one.db, list, { ...terms, ...other }, 'key')).status, 'reused')
+    }
+    const again = await sharing().invite(one.db, list, terms, 'key')
+    assert.deepEqual({ ...again, token: '' }, { ...first, token: '' })
+  })
+
+  test('is joined once by somebody who accepts on two devices at the same moment', async () => {
+    for (const isReusable of [true, false]) {
+      const token = await invite(await newList(), isReusable)
+      const accountId = await site.addAccount()
+      const both = await Promise.all(
+        [one, two].map(({ store, db }) => sharingRules(store).accept(db, accountId, token))
+      )
+      assert.deepEqual(both.map(({ status }) => status).sort(), ['done', 'member'])
+    }
+  })
+
+  test('goes to the next member when its heir leaves while the owner’s account is being deleted', async () => {
+    const list = await newList()
+    const [heir, next] = [await addWriter(list), await addWriter(list)]
+    const { members } = one.store
+    const heirs: typeof members.heirs = async (...asked) => {
+      const found = await members.heirs(...asked)
+      await sharingRules(two.store).setRole(two.db, heir, heir.actorId, null)
+      return found
+    }
+    await sharingRules({ ...one.store, members: { ...members, heirs } }).handOverAll(one.db, list.ownerId)
+    assert.ok(await one.lists.find(one.db, ownList(next.actorId, list.id)))
+  })
+})
