@@ -70,8 +70,10 @@ export function importRules(store: Store, { remove }: Pick<Lists, 'remove'>) {
       { listId, version }: { listId: number; version: number },
       key: string
     ): Promise<number[] | undefined> {
-      const [change] = await history.page(db, ownList(accountId, listId), { before: version + 1, limit: 1 })
-      const numbers = change?.version === version ? change.detail.imported : undefined
+      // A repeated request finds the list removed already.
+      if (!(await lists.findAny(db, accountId, listId))) return undefined
+      const [change] = await history.between(db, listId, { after: version - 1, before: version + 1, limit: 1 })
+      const numbers = change?.detail.imported
       for (const id of numbers ?? []) await remove(db, ownList(accountId, id), digest(key, id))
       return numbers
     }

@@ -102,4 +102,9 @@ describe('JSON', () => {
     assert.deepEqual(readLists('{"lists":[{"name":"Fes'), { why: { key: 'file.cutOff' } })
     assert.deepEqual(readLists('{"compilerOptions":{}}'), { why: { key: 'file.noLists' } })
   })
+
+  test('keeps the shop and the tick that are written in a name, and an unusable unit as a note', () => {
+    const items = [{ name: '[x] 2 pães @Lidl' }, { name: 'atum', quantity: 2, unit: 'embalagens familiares' }]
+    assert.deepEqual(shown(read(JSON.stringify(items))), [': 2 pães @Lidl ✓', ': 2 atum (embalagens familiares)'])
+  })
 })

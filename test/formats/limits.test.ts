@@ -3,6 +3,7 @@ import { describe, test } from 'node:test'
 import { MAX_FILE, MAX_LINES } from '../../src/lists/formats/lists-in-file.ts'
 import { readLists } from '../../src/lists/formats/read.ts'
 import { MAX_ITEMS } from '../../src/lists/item-schema.ts'
+import { listForm } from '../../src/lists/list-schema.ts'
 import { read, told } from './reading.ts'
 
 const refusal = (text: string) => {
@@ -57,5 +58,19 @@ describe('a file that is', () => {
     const rows = Array.from({ length: 9000 }, (_, index) => `${`sal ${index} `.padEnd(440, 'de mesa ')};1\n`)
     const [wide, long] = [leastMs(head + 'a;'.repeat(2_000_000)), leastMs(head + rows.join(''))]
     assert.ok(wide < long, `${wide} ms to ${long} ms`)
+  })
+
+  test('full of values that are no items is refused in words', () => {
+    assert.equal(refusal(JSON.stringify(Array(300_000).fill(1))), 'file.tooMany')
+  })
+
+  test('careless with the names of its lists gives names that the form for a list takes', () => {
+    for (const text of [
+      '# Casa\0\n\nsal',
+      '{"name":"Casa\\u0000\\ud800","items":["sal"]}',
+      `\f${'a'.repeat(200)}\f\nsal`
+    ]) {
+      assert.ok(listForm.check({ name: read(text).lists[0]?.name }).ok, text)
+    }
   })
 })

@@ -123,4 +123,16 @@ describe('a spreadsheet', () => {
       assert.deepEqual(shown(read(`${names.join(';')}\nSal;Lidl;Casa;x`)), ['Casa: 1 Sal @Lidl ✓'])
     }
   })
+
+  test('makes no template of a list whose column for that says no', () => {
+    const { lists } = read('Artigo;Lista;Modelo\nsal;Casa;não\npão;Casa;FALSE\nbolo;Festa;x')
+    assert.deepEqual(
+      lists.map(({ isTemplate }) => isTemplate),
+      [false, true]
+    )
+  })
+
+  test('takes “Total” for an item where its row names a list, as in our own files', () => {
+    assert.deepEqual(shown(read('Artigo;Quantidade;Lista\nTotal;2;Casa\nTotal;2;')), ['Casa: 2 Total'])
+  })
 })

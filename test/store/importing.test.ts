@@ -93,4 +93,14 @@ forEachEngine('lists that somebody brings along', engine => {
       given[0]?.items.map(({ type }) => type)
     )
   })
+
+  test('taking them back twice gives the same answer, and a stranger none', async () => {
+    const importing = importRules(one.store, one.lists)
+    const accountId = await site.addAccount()
+    const made = await importing.make(one.db, accountId, [{ name: 'Festa', isTemplate: false, items: [] }])
+    assert.ok('lists' in made)
+    assert.deepEqual(await importing.takeBack(one.db, accountId, made, 'key'), made.lists)
+    assert.deepEqual(await importing.takeBack(one.db, accountId, made, 'key'), made.lists)
+    assert.equal(await importing.takeBack(one.db, await site.addAccount(), made, 'key'), undefined)
+  })
 })

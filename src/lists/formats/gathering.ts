@@ -1,10 +1,10 @@
 import { type FieldError, fail } from '../../field-error.ts'
-import { isLonger, lengthOf, withoutUnseen } from '../../text.ts'
+import { CONTROL, isLonger, lengthOf, withoutUnseen } from '../../text.ts'
 import { entryForm, MAX_ITEMS } from '../item-schema.ts'
 import { MAX_NAME } from '../list-schema.ts'
 import { ONE } from '../quantity.ts'
 import { MAX_NOTE } from '../quick-entry/entries.ts'
-import type { FileItem, FileList, NotRead, ReadFile } from './lists-in-file.ts'
+import { type FileItem, type FileList, MAX_LINES, type NotRead, type ReadFile } from './lists-in-file.ts'
 
 /** More is refused at once: reading it would hold a web server up. */
 export const tooMany: NotRead = { why: { key: 'file.tooMany', params: { max: MAX_ITEMS } } }
@@ -23,12 +23,20 @@ export const MAX_FAR = 4 * MAX_NOTE
 const breaks = /[\t\n\v\f\r\u0085\u2028\u2029]+/g
 const inOneLine = (text: string): string => text.replace(breaks, ' ').trim()
 
+const controls = new RegExp(`[${CONTROL}]`, 'gu')
+const cleanName = (name: string): string =>
+  withoutUnseen(inOneLine(name.slice(0, MAX_FAR)).replace(controls, '')).trim()
+
+/** Makes a name that a list may have of any text. */
+export const asListName = (name: string): string => shortened(cleanName(name), MAX_NAME)
+
 const { type, thousandths, unit, shop, note } = entryForm.fields
 
 /** Lists as they are found in a file, with each item held against the rules for items. */
 export function gathering() {
   const found: ReadFile = { lists: [], unread: [], doubts: [] }
   let count = 0
+  const isFull = () => count > MAX_ITEMS || found.lists.length > MAX_LISTS || found.unread.length > MAX_LINES
 
   const remarkOn = (remarks: ReadFile['unread']) => (text: string, why: FieldError, line?: number) => {
     remarks.push({ ...(line !== undefined && { line }), text: shortened(inOneLine(text.slice(0, MAX_FAR))), why })
@@ -56,8 +64,8 @@ export function gathering() {
 
     /** A list to put items on. */
     list(name: string, isTemplate = false): FileList {
-      const whole = withoutUnseen(inOneLine(name.slice(0, MAX_FAR))).trim()
-      const list = { name: shortened(whole, MAX_NAME), isTemplate, items: [] }
+      const whole = cleanName(name)
+      const list = { name: asListName(whole), isTemplate, items: [] }
       if (lengthOf(list.name) < lengthOf(whole)) doubt(whole, fail('field.tooLong', { max: MAX_NAME }).error)
       found.lists.push(list)
       return list
@@ -82,11 +90,11 @@ export function gathering() {
       unread(text, checked.errors[type.name]?.key === 'field.required' ? { key: 'file.noName' } : wrong, line)
     },
 
-    isFull: (): boolean => count > MAX_ITEMS || found.lists.length > MAX_LISTS,
+    isFull,
 
     /** Lists, or that there is nothing to make of it. */
     result(): ReadFile | NotRead {
-      if (count > MAX_ITEMS || found.lists.length > MAX_LISTS) return tooMany
+      if (isFull()) return tooMany
       return found.lists.length > 0 || found.unread.length > 0 ? found : { why: { key: 'file.nothing' } }
     }
   }

@@ -16,6 +16,8 @@ export const text = (...values: unknown[]): string => {
   return found === undefined ? '' : String(found).slice(0, MAX_FAR)
 }
 
+export const notesOf = (...notes: string[]): string => notes.filter(Boolean).join('\n')
+
 export function addAll(gathered: Gathering, list: FileList, items: readonly unknown[]): void {
   for (const item of items) {
     if (gathered.isFull()) return
@@ -38,13 +40,14 @@ function itemOf(item: Json): FileItem {
   const type = text(item.name, item.type, item.tipo)
   const isCounted = [item.quantity, item.quantidade, item.thousandths].some(it => it !== undefined)
   const read = isCounted || item.unit !== undefined ? undefined : itemOfLine(type)
+  const unit = readUnit(item.unit).value
   return {
     type,
     thousandths: thousandthsIn(item),
-    unit: readUnit(item.unit).value ?? '',
-    shop: text(item.shop, item.local),
-    note: text(item.note),
-    done: item.done === true || (item.doneAt ?? null) !== null,
+    unit: unit ?? '',
+    shop: text(item.shop, item.local) || (read?.shop ?? ''),
+    note: notesOf(text(item.note), unit === undefined ? text(item.unit) : ''),
+    done: item.done === true || (item.doneAt ?? null) !== null || read?.done === true,
     ...(read && { type: read.type, thousandths: read.thousandths, unit: read.unit })
   }
 }

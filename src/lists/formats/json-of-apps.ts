@@ -1,7 +1,7 @@
 import type { MessageKey } from '../../i18n/index.ts'
 import type { Gathering } from './gathering.ts'
 import { labelAsNote } from './headings.ts'
-import { addAll, type Json, objectsIn, text } from './json-items.ts'
+import { addAll, type Json, notesOf, objectsIn, text } from './json-items.ts'
 import type { FileList } from './lists-in-file.ts'
 
 /** Lists in the JSON of other programs. Their sections and categories say where in a shop to look: they are no shops. */
@@ -11,8 +11,6 @@ type Outcome = 'read' | MessageKey | undefined
 
 export const listsOfApps = (root: Json, gathered: Gathering): Outcome =>
   fromKoffan(root, gathered) ?? fromKitchenOwl(root, gathered) ?? fromGrocy(root, gathered)
-
-const notesOf = (...notes: string[]): string => notes.filter(Boolean).join('\n')
 
 /** What Koffan is not sure of has a question mark there. */
 const koffanItem = ({ name, description, completed, uncertain }: Json, section: unknown): Json => ({

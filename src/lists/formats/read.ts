@@ -1,5 +1,5 @@
 import { MAX_ITEMS } from '../item-schema.ts'
-import { tooMany } from './gathering.ts'
+import { asListName, tooMany } from './gathering.ts'
 import { readJson } from './json.ts'
 import { MAX_FILE, MAX_LINES, MAX_MB, type NotRead, type ReadFile, type ReadOptions } from './lists-in-file.ts'
 import { readText } from './plain-text.ts'
@@ -55,8 +55,8 @@ function readSheets(sheets: readonly Sheet[], options: ReadOptions): ReadFile | 
       all.unread.push({ text: name, why: read.why })
       continue
     }
-    all.lists.push(...read.lists.map(list => ({ ...list, name: list.name || name })))
-    all.unread.push(...read.unread)
+    all.lists.push(...read.lists.map(list => ({ ...list, name: list.name || asListName(name) })))
+    for (const remark of read.unread) all.unread.push(remark)
     all.doubts.push(...read.doubts)
     if (read.decimal) all.decimal = read.decimal
   }

@@ -120,7 +120,7 @@ export function readTable(table: Table, options: ReadOptions): ReadFile | NotRea
       break
     }
     if (of('name') !== '') {
-      if (total.test(of('name')) && of('shop') === '') unread(text, { key: 'file.aside' }, line)
+      if (total.test(of('name')) && of('shop') === '' && of('list') === '') unread(text, { key: 'file.aside' }, line)
       else readItem(row, of, text, line)
     } else if (row.every((cell, at) => cell === '' || aside.has(columns[at]))) listOf(of)
     else if (filled.length === 1 && /\p{L}/u.test(of('quantity'))) label.begin(text, line)
@@ -136,7 +136,7 @@ export function readTable(table: Table, options: ReadOptions): ReadFile | NotRea
 function listsByName({ list }: Gathering, title: string): (of: Cells) => FileList {
   const known = new Map<string, FileList>()
   return of => {
-    const isTemplate = of('template') !== ''
+    const isTemplate = meaningOf(of('template')) !== false
     const key = JSON.stringify([of('number'), of('list'), isTemplate])
     const found = known.get(key) ?? list(of('list') || title, isTemplate)
     known.set(key, found)
