@@ -71,8 +71,11 @@ export function asEntry(given: TextItem, language: 'pt' | 'en' | 'es'): string {
 export function listAsText(items: readonly TextItem[], language: 'pt' | 'en' | 'es'): string {
   // Without a shop they come first: what follows a heading is of that shop.
   const groups = new Map([['', { shop: '', lines: [] as string[] }]])
+  // Most items share a few shops, so each key is made once.
+  const keys = new Map<string, string>()
   for (const item of items.map(seen)) {
-    const key = shopsKey(item.shop)
+    const key = keys.get(item.shop) ?? shopsKey(item.shop)
+    keys.set(item.shop, key)
     const group = groups.get(key) ?? { shop: item.shop, lines: [] }
     groups.set(key, group)
     group.shop = betterSpelled(group.shop, item.shop)

@@ -39,6 +39,7 @@ const mixed = /^(\d{1,4})? ?(\D)$/
  * point is the decimal one: there are no separators of thousands.
  */
 export function thousandthsOf(text: string): number | undefined {
+  if (text === '') return undefined
   const thousandths = readNumber(text.trim())
   return thousandths !== undefined && thousandths > 0 && thousandths <= MAX_QUANTITY * ONE ? thousandths : undefined
 }

@@ -70,6 +70,7 @@ function withTimesAfter(text: string): Named | undefined {
 
 function withUnitBefore(text: string): Named | undefined {
   const [, number = '', word = '', rest = ''] = measured.before.exec(text) ?? []
+  if (number === '') return undefined
   const words = rest.split(' ')
   const unit = measures.includes(fold(word)) ? fold(word) : (unitOf(word, number) ?? containerOf(word, words))
   const thousandths = thousandthsInLine(number, unit)
@@ -82,7 +83,7 @@ const containerOf = (word: string, rest: readonly string[]): string | undefined 
 
 /** What follows a unit: `e meio`, `de`, and the name. */
 function withRest(words: string[], { thousandths, unit }: Amount, needsOf = false): Named | undefined {
-  const [first = '', second = ''] = words.map(fold)
+  const [first = '', second = ''] = words.slice(0, 2).map(fold)
   const isHalf = (first === 'e' && /^mei[oa]$/.test(second)) || (first === 'y' && /^medi[oa]$/.test(second))
   const rest = isHalf ? words.slice(2) : words
   const hasOf = ofWords.has(fold(rest[0] ?? ''))
@@ -93,7 +94,7 @@ function withRest(words: string[], { thousandths, unit }: Amount, needsOf = fals
 
 function withUnitAfter(text: string): Named | undefined {
   const [, name = '', number = '', word = ''] = measured.after.exec(text) ?? []
-  if (endsOpen(name) || isSeveral(name)) return undefined
+  if (name === '' || endsOpen(name) || isSeveral(name)) return undefined
   const unit = unitOf(word, number) ?? (containers.has(fold(word)) ? word : undefined)
   const thousandths = thousandthsInLine(number, unit)
   return unit === undefined || thousandths === undefined ? undefined : { name, thousandths, unit }
@@ -102,6 +103,7 @@ function withUnitAfter(text: string): Named | undefined {
 /** `arroz (2 pacotes)`. */
 function withBrackets(text: string, quoted: string): Named | undefined {
   const [, name = '', number = '', word = ''] = measured.inBrackets.exec(text) ?? []
+  if (name === '') return undefined
   const unit = readUnit(word).value
   const thousandths = thousandthsInLine(number, unit)
   // `2 latas de atum (120 g)` are two.
@@ -114,7 +116,7 @@ function withBrackets(text: string, quoted: string): Named | undefined {
 /** `meio quilo de fiambre`, `uma dúzia de ovos`, `2 dúzias de ovos`, `litro e meio de leite`. */
 function inWords(text: string): Named | undefined {
   const words = text.split(' ')
-  const folded = words.slice(0, 4).map(fold)
+  const folded = words.slice(0, 3).map(fold)
   const digits = /^\d/.test(text) ? (words[0] ?? '') : ''
   const inLetters = numberWords[folded[0] ?? '']
   const isNumbered = inLetters !== undefined || thousandthsOf(digits) !== undefined
@@ -212,12 +214,13 @@ export function readAlone(text: string): Amount | undefined {
 /** `leite: 2 L`, `leite – 2`, `2 L | leite`. */
 function withMark(text: string): Named | undefined {
   const all = Array.from(text.matchAll(marks))
+  if (all.length === 0) return undefined
   const [first, last] = [all[0], all[all.length - 1]].map(found => {
     const { 0: mark = '', index = 0 } = found ?? {}
     return { mark, before: text.slice(0, index).trim(), after: text.slice(index + mark.length).trim() }
   })
   // An address, and several things in one line.
-  if (!first || !last || all.length === 0 || /:\/\/|[:=] ?\d.*[:=]/.test(text)) return undefined
+  if (!first || !last || /:\/\/|[:=] ?\d.*[:=]/.test(text)) return undefined
   // `missa 10:30` and `lixa 40 - 60`.
   const isNumber = /\d$/.test(last.before) && /^\d/.test(last.after) && /^(?::| ?[-–—,] ?)$/.test(last.mark)
   // `maçãs +/- 1 kg`.

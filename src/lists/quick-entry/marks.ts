@@ -53,7 +53,8 @@ export function unmarked(content: string): Unmarked {
 const emphasized = /(^|[\s(*_])(\*{1,3}|_{1,3}|`)([^\s*_`](?:[^*_`]*[^\s*_`])?)\2(?=[\s):;,.*_]|$)/g
 
 /** Without what makes text bold or slanted in messages and Markdown: `*leite*`, `**2 kg** arroz`. */
-export const withoutEmphasis = (text: string): string => text.replace(emphasized, '$1$3').replace(emphasized, '$1$3')
+export const withoutEmphasis = (text: string): string =>
+  /[*_`]/.test(text) ? text.replace(emphasized, '$1$3').replace(emphasized, '$1$3') : text
 
 /** As one of a numbered list may begin. */
 export const looksNumbered = (text: string): boolean => numbered.test(text) || tight.test(text)

@@ -70,6 +70,7 @@ export function shopsOfAll(text: string, known: KnownShops): { shops: string[]; 
 
 /** A line's item and its shops, which may come first, or have an amount after them (`pão @Lidl 2 kg`). */
 export function divide(text: string, stand: string, known: KnownShops): { item: string; shops: string[] } {
+  if (!text.includes('@')) return { item: text.trim(), shops: [] }
   const [before = '', ...shops] = ` ${text}`.split(/ @(?=[^\s@])/)
   const item = before.trim()
   const last = shops[shops.length - 1]
