@@ -88,9 +88,9 @@ export type Done<More = object> = { status: 'done' | 'already'; listId: number; 
 export type Refused = { status: 'reused' } | { status: 'noList' }
 
 /** The result of a rule: of a change its number and `more`, otherwise the reason why nothing was done. */
-export function resultOf<R extends { status: string }, More>(
+export function resultOf<R extends { status: string }, More = object>(
   outcome: Outcome<R>,
-  more: (made: Made) => More
+  more: (made: Made) => More = () => ({}) as More
 ): Done<More> | Refused | R {
   if (!('detail' in outcome)) return outcome
   const { status, listId, version } = outcome as { status: 'done' | 'already' } & Made

@@ -4,7 +4,7 @@ import { CalledOff } from '../store/failures.ts'
 import type { ChangeKind } from '../store/tables.ts'
 import { isFirst, type ListAccess, type Role } from './access.ts'
 import { type ListContent, reversed } from './change-detail.ts'
-import { askedBy, type Done, isStale, type Outcome, type Refused, resultOf, type Seen, versionsOf } from './changes.ts'
+import { askedBy, type Done, isStale, type Refused, resultOf, type Seen, versionsOf } from './changes.ts'
 import { UNDO_MS } from './history.ts'
 import { type ListInfo, listInfo } from './items.ts'
 import type { CountedList } from './list-queries.ts'
@@ -41,8 +41,6 @@ function refuseStale({ version }: OpenList, seen: Seen): void {
   if (isStale(seen, version - 1)) throw new CalledOff({ status: 'stale' } satisfies Stale)
 }
 
-const plain = <R extends { status: string }>(outcome: Outcome<R>) => resultOf(outcome, () => ({}))
-
 export function listRules({ lists, changes, history, members }: Store) {
   /** Changes the list itself, not its items. */
   const set = async (
@@ -66,7 +64,7 @@ export function listRules({ lists, changes, history, members }: Store) {
       const before = Object.fromEntries(Object.keys(after).map(field => [field, was[field as keyof ListContent]]))
       return { kind, detail: { items: [], list: { before, after } } }
     })
-    return plain(outcome)
+    return resultOf(outcome)
   }
 
   const countedInfo = (
@@ -149,7 +147,7 @@ export function listRules({ lists, changes, history, members }: Store) {
         })
         return write(list, { kind: 'make', detail: { items: [], list: { before: {}, after: { name, isTemplate } } } })
       })
-      return plain(outcome)
+      return resultOf(outcome)
     },
 
     rename: (db: DbSession, list: ListAccess, name: string, key?: string, seen?: Seen) =>
@@ -178,7 +176,7 @@ export function listRules({ lists, changes, history, members }: Store) {
           detail: { items: removed, list: { before: { removedAt: null }, after: { removedAt: asked.at } } }
         }
       })
-      return plain(outcome)
+      return resultOf(outcome)
     },
 
     /** Brings a removed list back, with all that was on it. */
@@ -211,7 +209,7 @@ export function listRules({ lists, changes, history, members }: Store) {
           })
         }
       )
-      return plain(outcome)
+      return resultOf(outcome)
     },
 
     /** Lists that can be restored, the latest first. */

@@ -41,18 +41,18 @@ const mixed = /^(\d{1,4})? ?(\D)$/
 export function thousandthsOf(text: string): number | undefined {
   if (text === '') return undefined
   const thousandths = readNumber(text.trim())
-  return thousandths !== undefined && thousandths > 0 && thousandths <= MAX_QUANTITY * ONE ? thousandths : undefined
+  return thousandths !== undefined && isQuantity(thousandths) ? thousandths : undefined
 }
 
 /** A number that may have its thousands apart. */
-const inGroups = /^[1-9]\d{0,2}[.,]\d{3}$/
+export const isAmbiguous = (text: string): boolean => /^[1-9]\d{0,2}[.,]\d{3}$/.test(text)
 
 /**
  * The same in a line that somebody wrote, in whatever language: `1.500 kg` are one and a half, as on a set of scales, and
  * `1.500 g` fifteen hundred. Of anything else nobody knows; `01,500` has decimals for certain.
  */
 export function thousandthsInLine(text: string, unit: string | undefined): number | undefined {
-  if (!inGroups.test(text) || unit === 'kg' || unit === 'l') return thousandthsOf(text)
+  if (!isAmbiguous(text) || unit === 'kg' || unit === 'l') return thousandthsOf(text)
   return unit === 'g' || unit === 'ml' ? thousandthsOf(text.replace(/[.,]/, '')) : undefined
 }
 

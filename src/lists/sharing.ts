@@ -55,7 +55,7 @@ const closedOf = ({ revokedAt, usedAt, isReusable, expiresAt }: InvitationRow, n
 export function sharingRules({ changes, members, accounts, history }: Store) {
   const nameOf = async (tx: Db, accountId: number) => (await accounts.findIdentity(tx, accountId))?.name ?? ''
 
-  const told = async (tx: Db, id: number, before: Role | null, after: Role | null): Promise<Decision> => ({
+  const roleChange = async (tx: Db, id: number, before: Role | null, after: Role | null): Promise<Decision> => ({
     kind: 'member',
     detail: { items: [], member: { id, name: await nameOf(tx, id), before, after } }
   })
@@ -88,9 +88,9 @@ export function sharingRules({ changes, members, accounts, history }: Store) {
       if (!isLeaving) {
         await members.add(tx, { listId: open.id, accountId: open.ownerId, role: 'writer', joinedAt: asked.at })
       }
-      return told(tx, to, before, 'owner')
+      return roleChange(tx, to, before, 'owner')
     })
-    return resultOf(outcome, () => ({}))
+    return resultOf(outcome)
   }
 
   return {
@@ -204,9 +204,9 @@ export function sharingRules({ changes, members, accounts, history }: Store) {
         if (!(await members.use(tx, id, asked.at))) throw new CalledOff({ status: invitation.closed ?? 'used' })
         if ((await members.count(tx, open.id)) >= MAX_MEMBERS) throw new CalledOff({ status: 'tooManyMembers' })
         await members.add(tx, { listId, accountId, role, joinedAt: asked.at })
-        return told(tx, accountId, null, role)
+        return roleChange(tx, accountId, null, role)
       })
-      return resultOf(outcome, () => ({}))
+      return resultOf(outcome)
     },
 
     /** Gives a member another role, or, with null, takes them off the list; they may also leave by themselves. */
@@ -227,9 +227,9 @@ export function sharingRules({ changes, members, accounts, history }: Store) {
         if (role === null) await members.remove(tx, open.id, memberId)
         else await members.setRole(tx, open.id, memberId, role)
         if (role === null && actorId !== memberId) await members.revokeShared(tx, open.id, asked.at)
-        return told(tx, memberId, before, role)
+        return roleChange(tx, memberId, before, role)
       })
-      return resultOf(outcome, () => ({}))
+      return resultOf(outcome)
     },
 
     handOver,

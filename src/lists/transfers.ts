@@ -3,7 +3,7 @@ import type { Db, DbSession } from '../store/db-session.ts'
 import { CalledOff } from '../store/failures.ts'
 import type { ListAccess, ListId } from './access.ts'
 import { type Additions, addAll, additionsIn, makeRoom } from './add-items.ts'
-import { type ItemContent, missingOf } from './change-detail.ts'
+import { type ItemContent, missingOf, reversed } from './change-detail.ts'
 import { type Asked, askedBy, type Done, type Refused, resultOf } from './changes.ts'
 import type { ItemRef } from './ids.ts'
 import { type NoneThere, type Nothing, onceEach, type Strict } from './many-items.ts'
@@ -17,7 +17,7 @@ interface NotCopied {
 /** Rules that move or copy items between lists that an account may use. */
 export function transferRules({ items, changes, members }: Store) {
   return {
-    /** Moves items to another list of the account. With `strict`: all of them or none. */
+    /** Moves items to another list that the actor may write on. With `strict`: all of them or none. */
     async move<R extends ItemRef>(
       db: DbSession,
       list: ListAccess,
@@ -40,22 +40,16 @@ export function transferRules({ items, changes, members }: Store) {
           const [from, target] = (await listRows.open(tx, [list, there], asked.at)) as [OpenList, OpenList]
           if (from.id === target.id) throw new CalledOff({ status: 'sameList' })
           const found = await chosen(tx, from, refs, strict)
-          const moved = found.map(item => ({ id: item.id, content: contentOf(item) }))
-          await makeRoom(tx, target, moved.length)
+          const ids = found.map(({ id }) => id)
+          await makeRoom(tx, target, ids.length)
           await handOnPictures(tx, found, { from: from.ownerId, to: target.ownerId })
-          await listRows.move(
-            tx,
-            from,
-            target,
-            moved.map(({ id }) => id)
-          )
-          const came = moved.map(({ id, content }) => ({ id, before: null, after: content }))
+          await listRows.move(tx, from, target, ids)
+          const came = found.map(item => ({ id: item.id, before: null, after: contentOf(item) }))
           const pair = { listId: from.id, version: from.version }
           const made = await write(target, { kind: 'move', detail: { items: came, pair } }, 'pair')
-          const went = moved.map(({ id, content }) => ({ id, before: content, after: null }))
           return write(from, {
             kind: 'move',
-            detail: { items: went, pair: { listId: made.listId, version: made.version } }
+            detail: { items: reversed(came), pair: { listId: made.listId, version: made.version } }
           })
         }
       )
@@ -124,6 +118,6 @@ export function transferRules({ items, changes, members }: Store) {
       )
       return { kind: 'copy', detail: { ...became, from: from.id }, added }
     })
-    return resultOf(outcome, made => additionsIn(made))
+    return resultOf(outcome, additionsIn)
   }
 }

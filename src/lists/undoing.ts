@@ -66,15 +66,12 @@ const asUndone = ({ version, detail }: Change) => ({
 export function undoRules({ accounts, changes, history, members }: Store) {
   /** Makes these changes to a list. @throws CalledOff when an item is no longer as its change says it was */
   const apply = async (tx: Db, list: OpenList, wanted: readonly ItemChange[]): Promise<void> => {
-    const found = await listRows.some(
-      tx,
-      list,
-      wanted.map(({ id }) => id)
-    )
+    const expected = wanted.flatMap(({ id, before }) => (before ? id : []))
+    const found = await listRows.some(tx, list, expected)
     const removed: number[] = []
     for (const { id, before, after } of wanted) {
       const item = found.get(id)
-      if (before === null ? item !== undefined : item === undefined || !isStill(item, before)) throw no('overtaken')
+      if (before && !(item && isStill(item, before))) throw no('overtaken')
       if (item !== undefined && after === null) removed.push(id)
     }
     await listRows.remove(tx, list, removed)

@@ -1,3 +1,4 @@
+import { noteLine } from '../quick-entry/entries.ts'
 import { MAX_FAR } from './gathering.ts'
 import { isTemplateLine } from './template-line.ts'
 
@@ -31,7 +32,6 @@ export const asHeading = (text: string): string => text.replace(/\\(?=[!-/:-@[-`
 
 /** What an assistant, or a word processor, writes above some lines. */
 const bold = /^\*\*([^*]+?):?\*\*:?$/
-const noted = /^\s+>/
 
 /** For each line the next one that says something. */
 function nextOf(lines: readonly string[]): string[] {
@@ -58,7 +58,7 @@ export function headingsIn(lines: readonly string[], isShop: (name: string) => b
     firsts.some(index => isEmpty(lines[index + 1]) || hashed.test(lines[index + 1] ?? '')) ||
     (firsts.length === 1 && hasBoxes)
   const isMarked = (line: string) =>
-    isEmpty(line) || isTemplateLine(line) || [bulleted, noted, hashed, bold].some(mark => mark.test(line))
+    isEmpty(line) || isTemplateLine(line) || [bulleted, noteLine, hashed, bold].some(mark => mark.test(line))
   const isAbove = (index: number) => isEmpty(lines[index - 1]) && bulleted.test(next[index] ?? '')
   // Tandoor puts nothing before its categories but an empty line.
   const areBare =

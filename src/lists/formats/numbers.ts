@@ -1,4 +1,4 @@
-import { isQuantity, ONE } from '../quantity.ts'
+import { isAmbiguous, isQuantity, ONE } from '../quantity.ts'
 import type { Decimal, ReadOptions } from './lists-in-file.ts'
 
 /** Numbers as spreadsheets of different countries write them. */
@@ -7,9 +7,6 @@ import type { Decimal, ReadOptions } from './lists-in-file.ts'
 const number = /^\d+(?:[\s'’]\d{3})*(?:[.,]\d+)*/
 
 export const numberIn = (cell: string): string => number.exec(cell)?.[0] ?? ''
-
-/** `1.500`: one and a half, or fifteen hundred. */
-const isAmbiguous = (text: string): boolean => /^[1-9]\d{0,2}[.,]\d{3}$/.test(text)
 
 /** Which sign is the decimal one, if the number alone says it. */
 function decimalOf(text: string): Decimal | undefined {

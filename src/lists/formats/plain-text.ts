@@ -1,7 +1,7 @@
 import { fold, isVisible, MAX_TEXT } from '../../text.ts'
 import { MAX_ITEMS } from '../item-schema.ts'
 import { columnNamed } from '../quick-entry/cells.ts'
-import { MAX_LINE, readEntries } from '../quick-entry/entries.ts'
+import { MAX_LINE, noteLine, readEntries } from '../quick-entry/entries.ts'
 import type { Entry } from '../quick-entry/line.ts'
 import { headingOf } from '../quick-entry/shops.ts'
 import { type Gathering, gathering, tooMany } from './gathering.ts'
@@ -10,8 +10,6 @@ import type { FileList, NotRead, ReadFile, ReadOptions } from './lists-in-file.t
 import { isTemplateLine } from './template-line.ts'
 
 /** Lists as people and programs write them, a line an item: plain, and as Markdown. */
-
-const noteLine = /^\s+> ?(.*)$/
 
 /** Longer than any item is written, with a shop or two: reading it would take up to the square of its length. */
 function isFarTooLong(line: string): boolean {

@@ -62,6 +62,11 @@ export async function watchFolder({ store, files, lifecycle, report }: Options):
     }
   }
 
+  const leave = async () => {
+    await store.pictures.removeFolder(store.beginJob('looking for files', LAST_MS), id).catch(() => {})
+    await files.unmark(id).catch(() => {})
+  }
+
   try {
     await check()
     isKnown = true
@@ -75,8 +80,7 @@ export async function watchFolder({ store, files, lifecycle, report }: Options):
     report({ error })
   }
   if (unseen.length > 0) {
-    await store.pictures.removeFolder(store.beginJob('looking for files', LAST_MS), id).catch(() => {})
-    await files.unmark(id).catch(() => {})
+    await leave()
     throw new ConfigError([
       `FILES_DIR: ${folder.path} is not the folder that ${unseen.join(', ')} keeps pictures in (its mark is not there), expects the same for all servers`
     ])
@@ -112,8 +116,7 @@ export async function watchFolder({ store, files, lifecycle, report }: Options):
       isStopped = true
       clearTimeout(timer)
       await underWay
-      await store.pictures.removeFolder(store.beginJob('looking for files', LAST_MS), id).catch(() => {})
-      await files.unmark(id).catch(() => {})
+      await leave()
     }
   }
 }

@@ -48,7 +48,7 @@ interface Line {
   line: number
 }
 
-const noteLine = /^\s+> ?(.*)$/
+export const noteLine = /^\s+> ?(.*)$/
 
 /** Those that say something, without who sent them; of more than `most` the first ones, and one more. */
 function linesOf(text: string, most: number, left: string[]): Line[] {
