@@ -11,13 +11,13 @@ export type ListId = 'first' | number
 export interface ListRef {
   ownerId: number
   id: ListId
-  /** Who changes it. Somebody other than its owner has to be a member then who may. */
+  /** The account that changes it: its owner, or a member who is a writer. */
   actorId?: number
   /** The id of the link by which a guest changes it, who is no member. */
   guestLink?: string
 }
 
-/** A list and who asks for it. The owner stands in every query; the actor is whom a change names, and whose its key is. */
+/** A list and who asks for it. Queries filter by the owner; changes and idempotency keys belong to the actor. */
 export interface ListAccess extends ListRef {
   actorId: number
   role: Role
@@ -25,7 +25,7 @@ export interface ListAccess extends ListRef {
   owner?: string
 }
 
-/** Whom changes name that a guest made, by a link and without an account. No account has this number. */
+/** The actor of changes made through a guest link. No account has this id. */
 export const GUEST = 0
 
 /** One of an account's own lists. */
@@ -38,18 +38,18 @@ export const ownList = (accountId: number, id: ListId = 'first'): ListAccess => 
 
 const RANKS: readonly Role[] = ['reader', 'writer', 'owner']
 
-/** Whether who has one role may do what needs another. */
+/** Whether `role` allows everything that `needed` does. */
 export const suffices = (role: Role, needed: Role): boolean => RANKS.indexOf(role) >= RANKS.indexOf(needed)
 
 export const isFirst = (list: ListId | Placeholder): list is 'first' | 0 => list === 'first' || list === 0
 
 type Asked = { [K in 'ownerId' | 'id']: ListRef[K] | Placeholder }
 
-/** Where a row of `lists` is the list asked for. */
+/** Condition: the row of `lists` is the list asked for. */
 export const isList = ({ ownerId, id }: Asked): SQL | undefined =>
   isFirst(id) ? eq(lists.firstOf, ownerId) : and(eq(lists.id, id), eq(lists.ownerId, ownerId), isNull(lists.removedAt))
 
-/** Where a link can still be used. */
+/** Condition: the link can still be used. */
 export const isOpenLink = (now: number): SQL | undefined =>
   and(
     isNull(invitations.revokedAt),
@@ -58,8 +58,8 @@ export const isOpenLink = (now: number): SQL | undefined =>
   )
 
 /**
- * Where the actor may write on the list in `lists`; asked in the transaction that writes, as a member may have been removed
- * meanwhile, and a guest's link revoked.
+ * Condition: the actor may write on the row of `lists`. The writing transaction checks this again, as a member may have been
+ * removed or a link revoked since the request began.
  */
 export function mayWrite(tx: Db, { ownerId, actorId = ownerId, guestLink }: ListRef): SQL | undefined {
   if (actorId === ownerId) return undefined
@@ -79,5 +79,5 @@ export const isShared = (db: Db): SQL => {
   return sql`(${member} or ${exists(db.select({ id: invitations.listId }).from(invitations).where(isGuests))})`
 }
 
-/** What the items of a list in `lists` have in `listId`: the first list may be asked for by its number, too. */
+/** `OpenList.place` in SQL, for the current row of `lists`. */
 export const placeOfItems: SQL = sql`case when ${lists.firstOf} is null then ${lists.id} else 0 end`

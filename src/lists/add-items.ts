@@ -19,7 +19,7 @@ export type NewItem = Pick<ItemContent, 'type' | 'thousandths' | 'unit' | 'shop'
     written?: string
   }
 
-/** What a line says that somebody wrote. */
+/** The item to add for a parsed line. */
 export const itemOf = ({ name, thousandths, unit, shop, note, done }: Entry): NewItem => ({
   ...{ type: name, thousandths, unit, shop, note, done }
 })
@@ -42,7 +42,7 @@ function digestOfOlder(added: readonly NewItem[]): string | undefined {
   return itemForm.digest({ type, quantity: thousandths / 1000, shop, note })
 }
 
-/** What is to buy already, and was not counted once more. */
+/** An addition that is on the list already, and whose quantity was therefore left alone. */
 export interface Again {
   /** The place of the addition among those that were asked for. */
   index: number
@@ -56,7 +56,7 @@ export interface Additions {
   each: number[]
   /** Only the request that added it knows this. */
   again?: readonly Again[]
-  /** What was added, as far as it was completed by what the account knows. Only the request that added it knows this. */
+  /** The additions, completed with the account's known names and shops. A repeated request may complete them differently. */
   settled?: readonly ItemContent[]
 }
 
@@ -67,11 +67,14 @@ interface Adding {
 }
 
 interface Writing extends Adding {
-  /** What is to buy already is told, not counted, and what has no shop gets that where it was bought last. */
+  /**
+   * Typed by a person: an item that is on the list already is reported in `again`, not increased, and one without a shop gets its
+   * last shop.
+   */
   isWritten?: boolean
-  /** What has no shop is of this one; empty: of none. */
+  /** The shop for additions that name none; empty leaves them without one. */
   shop?: string | undefined
-  /** Items that go in the same change, if they are there: they were another reading of the same text. */
+  /** Items to remove in the same change: they were another reading of the same text. */
   insteadOf?: readonly number[]
 }
 
@@ -151,14 +154,14 @@ export function addingRules({ changes, remembered }: Store) {
     addItems: (db: DbSession, list: ListAccess, added: readonly NewItem[], how: Adding = {}) =>
       add(db, list, added, how) as Promise<Done<Additions> | Refused | NotAdded>,
 
-    /** The same of what people write in a page. */
+    /** `addItems` with the options for text that a person typed. */
     addWritten: add
   }
 }
 
 /** What a change added. @param shops where the items are bought that it added to */
 export const additionsIn = ({ detail }: { detail: Detail }, shops?: ReadonlyMap<number, string>): Additions => {
-  // What they took the place of comes after them.
+  // The items removed by `insteadOf` come last, so dropping them leaves the indexes in `each` right.
   const items = detail.items
     .filter(({ after }) => after !== null)
     .map(item => {
@@ -177,7 +180,10 @@ export async function makeRoom(tx: Db, list: OpenList, count: number, has?: numb
 interface Growing {
   /** Called with each item that was there before and became more. */
   grown?: (id: number, now: ItemContent) => void
-  /** Called with each addition that is to buy already, by its place, and its item: it is not counted. Without it all are. */
+  /**
+   * Called for each addition that is on the list already, whose quantity then stays. Without this callback quantities are added
+   * up.
+   */
   again?: (index: number, item: Item) => void
   /** Returns what is added in the end. A name on the list may show that a number in front of it belongs to it. */
   settle?: (there: readonly Pick<ItemContent, 'type' | 'unit'>[]) => Promise<readonly ItemContent[]>
@@ -207,7 +213,7 @@ export async function addAll(
   const added = await listRows.add(tx, list, inOrder)
   const ids = new Map(inOrder.map((now, place) => [now, added[place] as number]))
   const items: ItemChange[] = []
-  /** The plan counts unchanged items, too. This has for each place in the plan that in `items`. */
+  /** Maps an index in the plan, which includes unchanged items, to the index in `items`. */
   const places: number[] = []
   for (const { item, now } of plan.changed) {
     const change = differenceOf(contentOf(item), now)

@@ -18,7 +18,7 @@ const isSame = (read: Own, { name, thousandths, unit, done }: Own): boolean =>
   read.done === done
 
 const clean = (text: string): string => withoutUnseen(text).trim()
-/** Rows of other applications, and older ones, may have what no line is read with. */
+/** Adopted and old rows may hold invisible characters, which the parser would strip. */
 const seen = (item: TextItem): TextItem => ({
   ...item,
   name: clean(item.name),
@@ -26,7 +26,7 @@ const seen = (item: TextItem): TextItem => ({
   note: clean(item.note)
 })
 
-/** As one writes it, if that is read back as the same; else with its name in quotes. */
+/** Writes an item plainly if that reads back as the same item, and otherwise with its name in quotes. */
 function written(
   { name, thousandths, unit }: Own,
   language: 'pt' | 'en' | 'es',

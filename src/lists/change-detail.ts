@@ -1,7 +1,7 @@
 import type { itemContent, items, Role } from '../store/tables.ts'
 import type { ItemRef } from './ids.ts'
 
-/** What an item is, apart from where it stands. */
+/** An item's fields, without its id, list and version. */
 export type ItemContent = Pick<typeof items.$inferSelect, keyof typeof itemContent> & { thousandths: number }
 
 /** What a change did to one item: only what changed of it. */
@@ -24,22 +24,22 @@ export interface ListContent {
 export interface Detail {
   items: ItemChange[]
   list?: { before: Partial<ListContent>; after: Partial<ListContent> }
-  /** Somebody's part in the list; null: none. The name is that of the moment, as an account may go. */
+  /** A change of role; null means not on the list. The name is copied, as the account may be deleted. */
   member?: { id: number; name: string; before: Role | null; after: Role | null }
-  /** Of an undo: the change that it takes back; or that before which all since is taken back; or both, of several in a row. */
+  /** An undo has `undoes` for one version, `since` for everything after a version, and both for a run of ticks. */
   undoes?: number
   since?: number
-  /** Of an undo: it takes back an undo, and what that had taken back is in force again. */
+  /** Set on a redo: an undo of an undo. */
   again?: true
   /** Of a move: the same change on the other list. */
   pair?: { listId: number; version: number }
-  /** Of an addition in which several became one: for each the place in `items` of what it became. */
+  /** For each addition, the index in `items` of the item that it became. Absent if each became its own. */
   each?: number[]
   /** Of a copy: the list that it was copied from. */
   from?: number
-  /** Of the last list that came in a file: the numbers of all that came with it. */
+  /** The ids of all lists of an import, on the change that made the last one. */
   imported?: number[]
-  /** What somebody else had set to another value, and stayed so. */
+  /** Fields that an edit left alone, because somebody else had changed them. */
   conflicts?: Conflict[]
 }
 
@@ -87,11 +87,11 @@ export function readDetail({ kind, itemId, detail }: Kept): Detail {
       ]
     }
   }
-  // A new item's number was not known to who wrote this.
+  // Older releases stored a new item's id in `itemId` alone.
   return { ...parsed, items: parsed.items.map(item => ({ ...item, id: item.id ?? itemId })) }
 }
 
-/** Whether anything happened to it: a change also names what was so already. */
+/** Whether the item really changed. A change also lists items that were as requested already. */
 export const isTouched = ({ before, after }: ItemChange): boolean =>
   before === null ||
   after === null ||

@@ -26,8 +26,8 @@ export interface Made {
 }
 
 /**
- * `done`: by this request. `already`: this very request was carried out before. `reused`: the key was used for something
- * else, and nothing was done. `noList`: nor was it here, as there is no such list.
+ * `done`: this request made the change. `already`: the same request made it earlier. `reused`: the key was used for another
+ * request. `noList`: there is no such list. In the last two cases nothing was done.
  */
 export type Outcome<Refusal extends { status: string } = never> =
   | ({ status: 'done' | 'already' } & Made)
@@ -35,11 +35,11 @@ export type Outcome<Refusal extends { status: string } = never> =
   | { status: 'noList' }
   | Refusal
 
-/** What a change comes to. */
+/** What a rule did, to be recorded as a change. */
 export interface Decision {
   kind: ChangeKind
   detail: Detail
-  /** What is put on the list, as it was asked for, though it may become more of an item that is there. */
+  /** The additions as they were asked for, before any was merged into an existing item. */
   added?: readonly ItemContent[]
 }
 
@@ -49,7 +49,7 @@ export interface ListChange extends Made, Required<Decision> {
   actorId: number
 }
 
-/** Is told of a change after its commit, and returns at once: whoever made the change does not wait. */
+/** Called after a change is committed. It must return at once, as the request is still waiting. */
 type ChangeListener = (change: ListChange) => void
 
 /** Keys that browsers make fit their column. A program may send a longer one, of which the digest is stored. */
@@ -63,7 +63,7 @@ export const askedBy = (actorId: number, key: string | undefined, ...all: (strin
   at: Date.now()
 })
 
-/** What is done only if it still is at one of these versions. */
+/** A precondition (`If-Match`): act only if the target is still at one of these versions. */
 export interface Seen {
   ifVersions?: readonly number[] | undefined
 }
@@ -87,7 +87,7 @@ export type Done<More = object> = { status: 'done' | 'already'; listId: number; 
 /** Nothing was done, and the key is free. */
 export type Refused = { status: 'reused' } | { status: 'noList' }
 
-/** The result of a rule: of a change its number and `more`, otherwise the reason why nothing was done. */
+/** Turns an outcome into a rule's result: the change's version with `more`, or the refusal as it is. */
 export function resultOf<R extends { status: string }, More = object>(
   outcome: Outcome<R>,
   more: (made: Made) => More = () => ({}) as More
@@ -126,13 +126,13 @@ const findByKey = async (db: Db, accountId: number, key: string) => {
 
 /** `changes`: every write on a list, numbered, once for each key. */
 export function changeStore() {
-  /** Runs it until it is done, here or by an earlier try. */
+  /** Runs `make` at most once for a key, however often the request or its transaction is repeated. */
   const once = async <R extends { status: string }>(
     db: DbSession,
     { actorId, key, digest }: Asked,
     make: () => Promise<Made>
   ): Promise<Outcome<R>> => {
-    // A number of its own that is taken (@see listRows.open), or a name that another took meanwhile: it is tried afresh.
+    // A duplicate other than the key, such as an id that Galera gave out twice (see listRows.open), is worth another try.
     const makeAfresh = async (tries = MAKE_TRIES): Promise<Made> => {
       try {
         return await make()
@@ -157,12 +157,12 @@ export function changeStore() {
         return { status: maybeDone ? 'done' : 'already', ...madeOf(before) }
       }
     })
-    // What another request did must be as safe as a commit of one's own before anybody is told, be it only that something is gone.
+    // This answer rests on another request's commit, which must be as durable as our own before we report it.
     if (outcome.status !== 'done') await db.settle()
     return outcome
   }
 
-  /** What came of a request with this key before; undefined: there was none. `digest` is asked for where there was. */
+  /** The outcome of an earlier request with this key, if any. `digest` is called only then, as it may be costly. */
   const earlier = async (
     db: DbSession,
     { actorId, key }: Pick<Asked, 'actorId' | 'key'>,
@@ -198,7 +198,7 @@ export function changeStore() {
 
   const listeners: { listener: ChangeListener; report: (error: unknown) => void }[] = []
   const tell = (actorId: number, made: Made, { kind, added = [] }: Decision): void => {
-    // They learn for an account what it buys, and a guest has none.
+    // Listeners learn what an account buys, and a guest has no account.
     if (actorId === GUEST) return
     const { listId, version, detail } = made
     for (const { listener, report } of listeners) {
@@ -236,7 +236,7 @@ export function changeStore() {
     earlier,
     compose,
 
-    /** The same for one list, whose version is raised first. `unit` returns what it came to. */
+    /** `compose` for one list, which is locked before `unit` runs. */
     decide: <Refusal extends { status: string } = never>(
       db: DbSession,
       asked: Asked,
@@ -249,8 +249,8 @@ export function changeStore() {
       }),
 
     /**
-     * Tells of each change, once, after it was made; a request that is repeated makes none. @param report gets what the listener
-     * throws, as the change is made all the same
+     * Calls `listener` once after each change; a repeated request makes none.
+     * @param report gets what the listener throws, as the change is made all the same
      */
     listen(listener: ChangeListener, report: (error: unknown) => void = () => {}): void {
       listeners.push({ listener, report })

@@ -30,12 +30,12 @@ export interface Change {
   detail: Detail
 }
 
-/** And the name of who made it; null where the account is gone. */
+/** A change with its author's name; null for a guest or a deleted account. */
 export interface NamedChange extends Change {
   who: string | null
 }
 
-/** Numbers of changes, neither included. */
+/** A range of versions, without its two ends. */
 interface Range {
   after: number
   before: number
@@ -56,7 +56,7 @@ export const historyStore = {
     return rows.map(toChange)
   },
 
-  /** The same, however many there are: read part after part, as they are taken. */
+  /** `between` without a limit: reads the next part when the caller asks for it. */
   async *back(db: Db, listId: number, { after, before }: Range): AsyncGenerator<Change, void> {
     for (let place = before; place > after + 1; ) {
       const part = await historyStore.between(db, listId, { after, before: place, limit: PART_SIZE })
@@ -89,8 +89,8 @@ export const historyStore = {
   },
 
   /**
-   * Leaves what an account did on lists of others where it is, and nobody's: there would be gaps in their history. No account has a
-   * number below 0, so that no new one is ever taken for who made it.
+   * Makes an account's changes on other people's lists anonymous, as deleting them would leave gaps in the history. They get the
+   * negated id, which no account can have.
    */
   async disown(db: Db, accountId: number): Promise<void> {
     const ofOthers = db
@@ -103,7 +103,7 @@ export const historyStore = {
       .where(and(eq(changes.accountId, accountId), exists(ofOthers)))
   },
 
-  /** Those between two numbers that were not taken back yet are, by this change. */
+  /** Marks the changes in a range as undone by the current one, unless they were undone before. */
   async markUndone(tx: Db, { id, version }: OpenList, range: Range, except?: ChangeKind[]): Promise<void> {
     await tx
       .update(changes)
@@ -111,7 +111,7 @@ export const historyStore = {
       .where(and(isBetween(id, range), isNull(changes.undoneBy), except && notInArray(changes.kind, except)))
   },
 
-  /** What change `by` took back is so no more. */
+  /** Clears the marks that the undo `by` set. */
   async markRedone(tx: Db, { id }: OpenList, by: number, range: Range): Promise<void> {
     await tx
       .update(changes)

@@ -26,7 +26,7 @@ export interface Removal {
   type: string
   /** The items were moved to another list. */
   isMove: boolean
-  /** The name of who removed them, where it was not who asks. */
+  /** Who removed them, unless that is the person asking. */
   who: string | undefined
 }
 
@@ -34,9 +34,9 @@ export interface Removal {
 interface Writers {
   /** Who put it on the list. */
   added: string | undefined
-  /** Who changed it last, where that is another than who put it there. Ticks do not count. */
+  /** Who edited it last, unless the same person added it. Ticks do not count. */
   edited: string | undefined
-  /** Whose a field is, where another than who asks has changed it. */
+  /** For each field, who changed it last, unless that is the person asking. */
   others: Partial<Record<string, string>>
 }
 
@@ -86,7 +86,7 @@ export function historyRules(store: Store) {
       for (const change of latest) {
         const item = change.detail.items.find(one => one.id === id)
         if (!item || item.after === null) continue
-        // The earliest counts: who brought a deleted item back did not think of it.
+        // The earliest addition counts: restoring a deleted item does not make somebody its author.
         if (item.before === null) added = change
         else {
           const fields = Object.keys(differenceOf(item.before, item.after)?.after ?? {})

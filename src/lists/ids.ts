@@ -11,7 +11,7 @@ export function parseId(raw: unknown): number | undefined {
   return id <= MAX_ID ? id : undefined
 }
 
-/** More are in no request of ours. */
+/** The most ids that one request may name. */
 export const MOST_IDS = 10_000
 
 const listOf = (raw: unknown): unknown[] => (Array.isArray(raw) ? raw : raw === undefined || raw === '' ? [] : [raw])
@@ -28,7 +28,7 @@ export function parseVersion(raw: unknown): number | undefined {
   return typeof text === 'string' && /^\d{1,15}$/.test(text) ? Number(text) : undefined
 }
 
-/** An item by its number, or by the name that a program gave it. */
+/** An item's id, or its uid: the id that an API client chose for it. */
 export type ItemRef = number | string
 
 export const isId = (ref: ItemRef): ref is number => typeof ref === 'number'

@@ -11,7 +11,7 @@ import { listRows } from './rows.ts'
 
 export type Importing = ReturnType<typeof importRules>
 
-/** What a list is at that was just made. It begins with a change of its own, and what is on it is the second one, which can be undone. */
+/** The version of a newly imported list: one change makes it, and a second, which can be undone, adds its items. */
 export const firstVersion = ({ items }: FileList): number => (items.length > 0 ? 2 : 1)
 
 /** Makes lists that somebody had elsewhere, all of them or none. */
@@ -46,7 +46,7 @@ export function importRules(store: Store, { remove }: Pick<Lists, 'remove'>) {
           })
           numbers.push(list.id)
           if (contents.length > 0) {
-            // Lists have the newest first, and files what comes first.
+            // Lists show the highest id first, so the file's first item is inserted last.
             const ids = (await listRows.add(tx, list, contents.toReversed())).toReversed()
             const added = contents.map((after, place) => ({ id: ids[place] as number, before: null, after }))
             await write(list, { kind: 'add', detail: { items: added } }, `items of ${numbers.length}`)

@@ -58,7 +58,7 @@ export function itemStore() {
       return ids.length === 0 ? [] : itemsIn(await joined(db, list, inArray(items.id, padded(ids))))
     },
 
-    /** The names that programs gave to these, of those that are on any list of the account and have one. */
+    /** The uids of these items, on whichever of the account's lists they are. */
     async uidsOf(db: Db, accountId: number, ids: readonly number[]): Promise<Map<number, string>> {
       if (ids.length === 0) return new Map()
       const rows = await db
@@ -107,7 +107,7 @@ export function itemStore() {
       return found && { ...toItem(found.item), isShared: found.isShared }
     },
 
-    /** Those that are on somebody else's list. For the log alone. */
+    /** The ids that belong to another account. Only the security log may use this. */
     async foreignAmong(db: Db, accountId: number, ids: readonly number[]): Promise<number[]> {
       if (ids.length === 0) return []
       const rows = await db
@@ -119,7 +119,7 @@ export function itemStore() {
   }
 }
 
-/** Where an item is on the list asked for, which is in `lists`. */
+/** Condition: the item is on this list, whose row of `lists` the query must join. */
 const isOn = ({ ownerId, id }: ListRef) =>
   and(eq(items.accountId, ownerId), eq(items.listId, isFirst(id) ? 0 : placeOfItems))
 
@@ -146,7 +146,7 @@ const listWithoutRow = ({ ownerId, id }: ListRef) => (isFirst(id) ? firstBefore(
 const listNames = Object.keys(getTableColumns(lists))
 const itemNames = Object.keys(itemColumns)
 
-/** What a page reads of each table has its own places in a row, and leaves those of the others empty. */
+/** The columns of the union below. Each table fills its own and leaves the others null. */
 const allColumns = [...Object.values(getTableColumns(lists)), ...Object.values(itemColumns), shopOrders.ordered]
 const only = (wanted: object, isShared: SQL = sql`null`) => {
   const columns = Object.values(wanted)
@@ -176,7 +176,7 @@ const pageOf = (id: 'first' | Placeholder) =>
     return sql`${one.getSQL()} union all ${onIt.getSQL()} union all ${orders.getSQL()}`
   })
 
-/** drizzle takes 100 µs to make objects of a page's 20 rows. */
+/** Makes an object of a row's values. drizzle's own mapping takes 100 µs for a page of 20 rows. */
 function read<R>(names: readonly string[], row: readonly unknown[], from: number): R {
   const made: Record<string, unknown> = {}
   for (let n = 0; n < names.length; n++) made[names[n] as string] = row[from + n]
@@ -196,7 +196,7 @@ const tickers = builtOnce(db =>
     .where(
       and(
         eq(lists.id, sql.placeholder('listId')),
-        // Below are accounts that are gone.
+        // Negative ids are deleted accounts.
         gte(changes.accountId, GUEST),
         ne(changes.accountId, sql.placeholder('accountId'))
       )

@@ -3,10 +3,10 @@ import { formOf, line, lines, optionalLine, ownText, whole } from '../fields.ts'
 import { MAX_QUANTITY, MAX_UNIT, ONE, readQuantity, readUnit } from './quantity.ts'
 import { MAX_NOTE } from './quick-entry/entries.ts'
 
-/** Items a list may have. One that came here longer can be read and shortened. */
+/** Items a list may have. An adopted list that is longer can still be read and shortened. */
 export const MAX_ITEMS = 10_000
 
-/** An item, apart from where it stands. All that is said of a field is said here; tables.ts names its column. */
+/** The names, labels and limits of an item's fields. tables.ts names their columns. */
 export const itemSchema = Type.Object({
   type: line({ field: 'product_type', json: 'tipo', label: 'label.type' }),
   quantity: whole({
@@ -25,7 +25,7 @@ export const itemForm = formOf(itemSchema, { hidden: ['operation'] })
 
 const entrySchema = Type.Object({
   type: itemSchema.properties.type,
-  /** Its limits are those of what is typed. */
+  /** The limits apply to the typed quantity, not to its thousandths. */
   thousandths: whole({
     field: 'quantity',
     label: 'label.quantity',

@@ -5,7 +5,7 @@ import type { ItemContent } from './change-detail.ts'
 import { nameOf } from './merging.ts'
 import { knownReading, readingsOf } from './quick-entry/amount.ts'
 
-/** A folded name's column. */
+/** The width of the column for folded names. */
 const MAX_FOLDED = 140
 
 /** The name that a spelling of it is remembered by; words are told apart by spaces alone. */

@@ -13,7 +13,7 @@ export interface CountedList extends ListRow {
 const isRemoved = (accountId: number, id: number) =>
   and(eq(lists.id, id), eq(lists.ownerId, accountId), isNotNull(lists.removedAt))
 
-/** `lists`, as far as it is not written by changes. */
+/** Queries of `lists`. rows.ts has those that change an open list. */
 export const listStore = {
   /** An account's lists, the first one first; that one only once it was written to. */
   async all(db: Db, accountId: number): Promise<CountedList[]> {
@@ -32,7 +32,7 @@ export const listStore = {
     return rows.map(({ list, n, done }) => ({ ...list, open: (n ?? 0) - (done ?? 0), done: done ?? 0 }))
   },
 
-  /** Those of others that an account may use. */
+  /** The lists that others share with an account. */
   shared: async (db: Db, accountId: number): Promise<(CountedList & { role: MemberRole; owner: string })[]> =>
     db
       .select({ ...countedColumns(db), role: members.role, owner: accounts.name })
@@ -83,7 +83,7 @@ export const listStore = {
       .where(and(eq(lists.ownerId, accountId), gte(lists.removedAt, since)))
       .orderBy(desc(lists.removedAt)),
 
-  /** How many there are, which stays so until the transaction ends. */
+  /** Counts an account's lists, and locks the account so that the count holds until the transaction ends. */
   async count(tx: Db, accountId: number): Promise<number> {
     await tx.forUpdate(tx.select({ id: accounts.id }).from(accounts).where(eq(accounts.id, accountId)))
     const [found] = await tx

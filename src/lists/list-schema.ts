@@ -2,7 +2,7 @@ import Type from 'typebox'
 import { formOf, line } from '../fields.ts'
 import { parseId } from './ids.ts'
 
-/** Of a list’s name. */
+/** The most characters in a list's name. */
 export const MAX_NAME = 80
 
 /** A list's name. `template`: which of two buttons was pressed. */

@@ -24,14 +24,14 @@ export interface CountedListInfo extends ListInfo {
   role: Role
 }
 
-/** One of all that somebody may use. */
+/** A list in the overview of an account's lists. */
 interface ListWithPeople extends CountedListInfo {
   /** The names of the others who use it, its owner first. */
   people: string[]
 }
 
 type Change = Done | Refused
-/** The account's first list is always there. */
+/** An account's first list cannot be archived or deleted. */
 type NotFirst = { status: 'firstList' }
 /** It is not at the version asked for. */
 type Stale = { status: 'stale' }
@@ -156,7 +156,7 @@ export function listRules({ lists, changes, history, members }: Store) {
     setTemplate: (db: DbSession, list: ListAccess, isTemplate: boolean, key?: string, seen?: Seen) =>
       set(db, list, 'template', () => ({ isTemplate }), key, seen),
 
-    /** Out of sight, with all that is on it. */
+    /** Archives a list with its items. */
     putAway: (db: DbSession, list: ListAccess, key?: string, seen?: Seen) =>
       set(db, list, 'away', at => ({ putAwayAt: at }), key, seen),
 

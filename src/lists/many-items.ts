@@ -108,7 +108,7 @@ export function manyItemsRules({ changes }: Store) {
   }
 }
 
-/** Items that were found by their number and by their name, too, once each. */
+/** Drops duplicates: a request may name one item by both its id and its uid. */
 export const onceEach = (found: Iterable<Item>): Item[] => [
   ...new Map(Array.from(found, item => [item.id, item])).values()
 ]

@@ -19,7 +19,7 @@ import { isFirst, isList, isOpenLink, type ListAccess, type ListId, type ListRef
 
 export type InvitationRow = typeof invitations.$inferSelect
 
-/** A link, and to what. */
+/** An invitation with its list and that list's owner. */
 export interface FoundInvitation extends InvitationRow {
   /** The list's name; empty for a first list that nobody named. */
   list: string
@@ -79,7 +79,7 @@ export const memberStore = {
     return { ...ownList(accountId, id), ...found }
   },
 
-  /** Its owner first, the others as they came. */
+  /** The people on a list: its owner, then the members in the order in which they joined. */
   async ofList(db: Db, listId: number): Promise<Member[]> {
     const [owner] = await db
       .select({ id: accounts.id, name: accounts.name })
@@ -120,7 +120,7 @@ export const memberStore = {
     return found?.role
   },
 
-  /** The lists of an account that others use, each with who would be its owner after it: who may write, and came first. */
+  /** Maps each shared list of an account to its next owner: the earliest writer, or else the earliest reader. */
   async heirs(db: Db, ownerId: number): Promise<Map<number, number>> {
     const rows = await db
       .select({ listId: members.listId, accountId: members.accountId })
@@ -176,7 +176,7 @@ export const memberStore = {
     return found
   },
 
-  /** In the transaction that lets somebody in: false where somebody else was faster, or it was revoked. */
+  /** Marks a link as used. False if it was used up, revoked or expired meanwhile. */
   use: async (tx: Db, id: string, now: number): Promise<boolean> =>
     (
       await tx
@@ -185,10 +185,7 @@ export const memberStore = {
         .where(and(eq(invitations.id, id), isOpenLink(now)))
     ).affectedRows > 0,
 
-  /**
-   * Links for several people that somebody used, and those of guests: whoever was taken off the list may have one, and would come
-   * back by it.
-   */
+  /** Revokes guest links, and reusable links that were used: a removed member may have one, and could come back by it. */
   revokeShared: async (tx: Db, listId: number, now: number): Promise<void> => {
     const isKnown = or(eq(invitations.isGuest, 1), and(eq(invitations.isReusable, 1), isNotNull(invitations.usedAt)))
     await tx
@@ -197,7 +194,7 @@ export const memberStore = {
       .where(and(eq(invitations.listId, listId), isKnown, isOpenLink(now)))
   },
 
-  /** Whether it was the list's and could still be used. */
+  /** Revokes a link. Returns whether it belonged to this list and was still open. */
   revoke: async (db: Db, listId: number, id: string, now: number): Promise<boolean> =>
     (
       await db

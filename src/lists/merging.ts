@@ -31,7 +31,7 @@ interface Row {
   wasOpen: boolean
 }
 
-/** The same for items that may become one, as far as their shops allow it. */
+/** Items with the same key may be merged, if their shops allow it. */
 export const nameOf = ({ type, unit }: Pick<ItemContent, 'type' | 'unit'>): string => `${fold(type)}\n${unitKey(unit)}`
 const shopsOf = ({ shop }: ItemContent): string => shopsKey(shop)
 

@@ -21,7 +21,7 @@ import type { FoundItem } from './item-queries.ts'
 import { isQuantity } from './quantity.ts'
 import { contentOf, type Item, listRows, type OpenList } from './rows.ts'
 
-/** What a field shall be, and what it was when somebody decided so. */
+/** A field's new value, and the value that the person saw when changing it. */
 interface Edit<V> {
   seen?: V | undefined
   value: V
@@ -42,8 +42,8 @@ type OutOfBounds = { status: 'outOfBounds' }
 type Conflicting = { status: 'conflict'; conflicts: Conflict[] }
 
 /**
- * Returns what changes one item, which is looked for inside the transaction. A repeated request is then found by its key, although
- * its item may no longer exist.
+ * Returns a function that changes one item. It looks the item up inside the transaction, so that a repeated request is answered by
+ * its key even if the item is gone.
  */
 export const itemChanger =
   ({ changes }: Pick<Store, 'changes'>) =>

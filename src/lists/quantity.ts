@@ -9,7 +9,7 @@ import { fold, isFarLonger, isLonger, withoutUnseen } from '../text.ts'
 export const ONE = 1000
 export const MAX_QUANTITY = 9999
 export const MAX_UNIT = 12
-/** As they are written: `9999,999`, `1 ½`. */
+/** The most characters in a written quantity, such as `9999,999` or `1 ½`. */
 const MAX_DIGITS = 24
 
 const vulgar: Readonly<Record<string, number>> = {
@@ -44,12 +44,12 @@ export function thousandthsOf(text: string): number | undefined {
   return thousandths !== undefined && isQuantity(thousandths) ? thousandths : undefined
 }
 
-/** A number that may have its thousands apart. */
+/** A number whose point or comma may separate either thousands or decimals. */
 export const isAmbiguous = (text: string): boolean => /^[1-9]\d{0,2}[.,]\d{3}$/.test(text)
 
 /**
- * The same in a line that somebody wrote, in whatever language: `1.500 kg` are one and a half, as on a set of scales, and
- * `1.500 g` fifteen hundred. Of anything else nobody knows; `01,500` has decimals for certain.
+ * `thousandthsOf` for free text, where the unit decides: `1.500 kg` is one and a half, `1.500 g` is fifteen hundred. With other
+ * units such a number is ambiguous and gives undefined, unless a zero leads: `01,500`.
  */
 export function thousandthsInLine(text: string, unit: string | undefined): number | undefined {
   if (!isAmbiguous(text) || unit === 'kg' || unit === 'l') return thousandthsOf(text)
@@ -116,10 +116,7 @@ export const isQuantity = (thousandths: number): boolean =>
 export const wholeOf = (thousandths: number): number =>
   Math.min(MAX_QUANTITY, Math.max(1, Math.ceil(thousandths / ONE)))
 
-/**
- * An item's quantity, of the guide's rows, too: its thousandths, as long as the guide's whole number is what was written
- * with them. Where it is another, somebody has changed that by hand, and it counts.
- */
+/** A row's quantity in thousandths. If the guide's whole number disagrees with them, somebody changed it by hand, and it wins. */
 export const quantityIn = ({ quantity, thousandths }: { quantity: number; thousandths: number | null }): number =>
   thousandths !== null && wholeOf(thousandths) === quantity ? thousandths : quantity * ONE
 
@@ -168,7 +165,7 @@ const pairsByForm = new Map(unitPairs.flatMap(pair => pair.map(form => [fold(for
 
 const pairOf = (unit: string) => pairsByForm.get(fold(unit))
 
-/** The same for all ways to write a unit, and for one and several of those that are known. */
+/** A key that is equal for all spellings of a unit, singular and plural. */
 export const unitKey = (unit: string): string => fold(pairOf(unit)?.[0] ?? unit)
 
 /**

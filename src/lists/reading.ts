@@ -111,7 +111,7 @@ export function readingRules({ items }: Store) {
 
     isThere: async (db: DbSession, list: ListAccess): Promise<boolean> => (await items.list(db, list)) !== undefined,
 
-    /** The names that programs gave to these. */
+    /** The ids that API clients chose for these items. */
     uidsOf: (db: DbSession, accountId: number, ids: readonly number[]): Promise<Map<number, string>> =>
       items.uidsOf(db, accountId, ids),
 

@@ -7,12 +7,12 @@ import { type ItemChange, type ItemContent, isTouched, type ListContent } from '
 import { type ItemRef, isId, isUid } from './ids.ts'
 import { quantityIn, wholeOf } from './quantity.ts'
 
-/** An item, wherever it stands. */
+/** An item as it is read from a list. */
 export interface Item extends ItemContent {
   id: number
   /** The number of the change that last touched it. */
   version: number
-  /** The guide's whole number. */
+  /** The quantity rounded up, as the guide's table stores it. */
   quantity: number
 }
 
@@ -24,13 +24,12 @@ export const itemColumns = {
   ...itemContent
 }
 
-/** The item in a row. */
 export const toItem = (row: Pick<typeof items.$inferSelect, keyof typeof itemColumns>): Item => ({
   ...row,
   thousandths: quantityIn(row)
 })
 
-/** What a change keeps of it, and nothing else. */
+/** The fields of an item that a change records. */
 export const contentOf = ({
   uid,
   type,
@@ -47,7 +46,7 @@ export const contentsById = (all: readonly Item[]): Map<number, ItemContent> =>
 
 export type ListRow = typeof lists.$inferSelect
 
-/** The account's first list, which is there before it has a row: with its first change. */
+/** Stands in for an account's first list, which gets its row with its first change. */
 export const firstBefore = (accountId: number): ListRow => ({
   id: 0,
   ownerId: accountId,
@@ -60,7 +59,7 @@ export const firstBefore = (accountId: number): ListRow => ({
   isTemplate: 0
 })
 
-/** What a change keeps of the list itself. */
+/** The fields of a list that a change records. */
 export const listContentOf = ({ name, isTemplate, putAwayAt, removedAt }: ListRow): ListContent => ({
   ...{ name, putAwayAt, removedAt },
   isTemplate: isTemplate === 1
@@ -68,20 +67,20 @@ export const listContentOf = ({ name, isTemplate, putAwayAt, removedAt }: ListRo
 
 /** A list in a transaction which has raised its version, so that nobody else changes it meanwhile. */
 export interface OpenList extends ListRow {
-  /** What its items have in `listId`. */
+  /** The `listId` of its items: 0 for a first list, else the list's id. */
   place: number
 }
 
 export const withPlace = (list: ListRow): OpenList => ({ ...list, place: list.firstOf === null ? list.id : 0 })
 
 const MAKE_FIRST_TRIES = 5
-/** In one statement, which a database answers well within its time. */
+/** Rows in one INSERT: few enough to stay well within a statement's deadline. */
 const ROWS_AT_ONCE = 500
 
 const placeOf = ({ ownerId, place }: OpenList) => ({ accountId: ownerId, listId: place })
 const isOn = ({ ownerId, place }: OpenList) => and(eq(items.accountId, ownerId), eq(items.listId, place))
 
-/** Of a list, each of them locked. */
+/** Reads and locks items of a list. */
 const read = async (tx: Db, list: OpenList, condition?: SQL): Promise<Item[]> => {
   const found = tx
     .select(itemColumns)
@@ -93,7 +92,7 @@ const read = async (tx: Db, list: OpenList, condition?: SQL): Promise<Item[]> =>
 
 const stored = ({ version }: OpenList, content: ItemContent) => ({
   ...content,
-  // A change of a release without pictures does not tell of them.
+  // Changes written by older releases have no `pictures`.
   pictures: content.pictures ?? null,
   quantity: wholeOf(content.thousandths),
   version
@@ -108,8 +107,8 @@ async function insertAll(tx: Db, rows: (typeof items.$inferInsert)[]): Promise<v
 /** What a change does to the rows of a list and its items, in its transaction. */
 export const listRows = {
   /**
-   * Raises the version of each, all of them before anything is read: what is read then is what the ones before have left.
-   * @throws CalledOff where one is not there
+   * Locks the lists by raising their versions. All are locked before any is read, so that the reads see every earlier change.
+   * @throws CalledOff if a list does not exist, or the actor may not write on it
    */
   async open(tx: Db, refs: readonly ListRef[], at: number): Promise<OpenList[]> {
     const numberOf = ({ id }: ListRef) => (isFirst(id) ? 0 : id)
@@ -149,7 +148,10 @@ export const listRows = {
     throw new CalledOff({ status: 'noList' })
   },
 
-  /** Makes it another account's, with all that is on it. The account's first list is no longer that, and another one begins. */
+  /**
+   * Gives the list and its items to another account. A first list becomes an ordinary one, and its former owner starts a new first
+   * list.
+   */
   async giveTo(tx: Db, list: OpenList, ownerId: number): Promise<void> {
     await tx.update(items).set({ accountId: ownerId, listId: list.id }).where(isOn(list))
     await tx.update(lists).set({ ownerId, firstOf: null }).where(eq(lists.id, list.id))
@@ -167,7 +169,7 @@ export const listRows = {
     return found?.n ?? 0
   },
 
-  /** Those of the list that are there, by what they were asked for with. */
+  /** Finds items by id or uid. The keys of the result are the refs that were found. */
   async find(tx: Db, list: OpenList, refs: readonly ItemRef[]): Promise<Map<ItemRef, Item>> {
     const found = new Map<ItemRef, Item>(await listRows.some(tx, list, refs.filter(isId)))
     const uids = refs.filter(isUid)
@@ -176,14 +178,17 @@ export const listRows = {
     return found
   },
 
-  /** Whether one of these is the name of an item on any list of the account. */
+  /** Whether an item on any of the owner's lists has one of these uids. */
   async hasUid(tx: Db, { ownerId }: OpenList, uids: readonly string[]): Promise<boolean> {
     if (uids.length === 0) return false
     const isNamed = and(eq(items.accountId, ownerId), inArray(items.uid, padded(uids)))
     return (await tx.select({ id: items.id }).from(items).where(isNamed)).length > 0
   },
 
-  /** Returns their numbers, which rise in the order given. Nothing else of this change may be on the list yet. */
+  /**
+   * Returns the new ids, rising in the order given. It finds them by the list's version, so call it before this change writes
+   * other items.
+   */
   async add(tx: Db, list: OpenList, contents: readonly ItemContent[]): Promise<number[]> {
     const rows = contents.map(content => ({ ...stored(list, content), ...placeOf(list) }))
     const [only] = rows
@@ -224,7 +229,7 @@ export const listRows = {
       .where(and(inArray(items.id, padded(ids)), isOn(list)))
   },
 
-  /** Of those that are there, what became of each. */
+  /** Ticks `done` and unticks `open`. Returns an entry for each item found, changed or not. */
   async tickAll(
     tx: Db,
     list: OpenList,
@@ -243,7 +248,7 @@ export const listRows = {
     return changed
   },
 
-  /** What became of each. */
+  /** Removes items, and returns the entries that record it. */
   async removeAll(tx: Db, list: OpenList, found: readonly Item[]): Promise<ItemChange[]> {
     const ids = found.map(({ id }) => id)
     await listRows.remove(tx, list, ids)
@@ -279,7 +284,7 @@ export const listRows = {
   }
 }
 
-/** Its version is never below the number of its items, as if each had been added by a change. */
+/** Inserts the row of a first list. Its version starts at the number of its items, as if each had been added by a change. */
 const makeFirst = (tx: Db, accountId: number, at: number) => {
   const isOnFirst = and(eq(items.accountId, accountId), eq(items.listId, 0))
   return tx.insertNew(lists, {

@@ -22,7 +22,7 @@ export const INVITED_DAYS = 7
 export const GUEST_DAYS = 365
 
 const DAY_MS = 86_400_000
-/** So long the form that made a link may come again, through a balancer whose server died, and show it. */
+/** For this long a repeated request, such as a balancer's retry, still gets a link to the same invitation. */
 const SHOWN_AGAIN_MS = 10 * 60_000
 
 export interface NewInvitation {
@@ -37,7 +37,7 @@ export interface NewInvitation {
 /** Why an invitation cannot be accepted. */
 type Closed = 'used' | 'revoked' | 'expired'
 export interface Invitation extends FoundInvitation {
-  /** Undefined: it can be. */
+  /** Undefined while it can be accepted. */
   closed: Closed | undefined
 }
 
@@ -65,7 +65,7 @@ export function sharingRules({ changes, members, accounts, history }: Store) {
     return found?.isThere ? { ...found, closed: closedOf(found, Date.now()) } : undefined
   }
 
-  /** Makes a member the owner. Who was it stays as a writer, unless the account is on its way out. */
+  /** Makes a member the owner. The former owner stays as a writer, unless that account is being deleted. */
   const handOver = async (
     db: DbSession,
     list: ListAccess,
@@ -105,7 +105,7 @@ export function sharingRules({ changes, members, accounts, history }: Store) {
       return isFirst(list.id) ? [{ id: list.ownerId, name: await nameOf(db, list.ownerId), role: 'owner' }] : undefined
     },
 
-    /** Links that can still be used, without what opens them, which nobody has but whom they were given to. */
+    /** The links that can still be used. Their tokens are not stored, so they cannot be shown again. */
     async invitations(db: DbSession, list: ListAccess): Promise<Omit<InvitationRow, 'hash'>[]> {
       const id = await members.numberOf(db, list)
       if (id === undefined) return []
@@ -167,7 +167,7 @@ export function sharingRules({ changes, members, accounts, history }: Store) {
       }
     },
 
-    /** From now on the link lets nobody in. Whether it did. */
+    /** Cancels a link. Returns whether it was still open. */
     async revoke(db: DbSession, list: ListAccess, id: string): Promise<boolean> {
       const listId = await members.numberOf(db, list)
       if (listId === undefined) return false
@@ -191,7 +191,7 @@ export function sharingRules({ changes, members, accounts, history }: Store) {
     isMember: async (db: DbSession, { listId }: Invitation, accountId: number): Promise<boolean> =>
       (await members.roleOn(db, listId, accountId)) !== undefined,
 
-    /** Lets somebody in who has a link. Who is on the list already stays what they are, and the link can still be used. */
+    /** Adds the holder of a link to the list. Somebody who is a member already keeps their role, and does not use the link up. */
     async accept(db: DbSession, accountId: number, token: string, key?: string): Promise<Done | Refused | NotJoined> {
       const invitation = await findInvitation(db, token)
       if (!invitation) return { status: 'noList' }
@@ -218,7 +218,7 @@ export function sharingRules({ changes, members, accounts, history }: Store) {
       key?: string
     ): Promise<Done | Refused | { status: 'notThere' | 'lastOwner' }> {
       const asked = askedBy(actorId, key, 'role', id, memberId, role ?? '')
-      // Without an actor, as a reader may leave, who may write nothing else.
+      // Opened without an actor, because readers may leave although they may not write.
       const where = { ownerId, id }
       const outcome = await changes.decide<{ status: 'notThere' | 'lastOwner' }>(db, asked, where, async (tx, open) => {
         if (memberId === open.ownerId) throw new CalledOff({ status: 'lastOwner' })
@@ -234,7 +234,7 @@ export function sharingRules({ changes, members, accounts, history }: Store) {
 
     handOver,
 
-    /** Before an account goes: each of its lists that others use is somebody's who stays. */
+    /** Hands each shared list of an account to one of its members, before the account is deleted. */
     async handOverAll(db: DbSession, accountId: number): Promise<void> {
       // An heir may leave meanwhile, and the list then goes to the next one.
       while (true) {

@@ -11,10 +11,10 @@ export function splitShops(field: string): string[] {
   return Array.from(shops.values())
 }
 
-/** The same for all ways to write these shops, in whatever order. */
+/** A key that is equal for all spellings and orders of the same shops. */
 export const shopsKey = (field: string): string => splitShops(field).map(fold).sort().join()
 
-/** Of two ways to write one shop the first, unless only the other has a capital. */
+/** Picks one of two spellings of a shop: the first, unless only the other has a capital. */
 export const betterSpelled = (one: string, other: string): string =>
   one === one.toLowerCase() && other !== other.toLowerCase() ? other : one
 

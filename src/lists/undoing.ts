@@ -25,14 +25,14 @@ export const UNDO_MS = 30 * 24 * 60 * 60_000
  */
 type NotUndone = { status: 'notThere' | 'undone' | 'tooOld' | 'overtaken' | 'moved' }
 
-/** `who`: the name of whose change it was, where another than who asks had made it. */
+/** `who`: the author of the undone change, if that is somebody else. */
 type UndoOutcome = Done<{ kind: ChangeKind; items: ItemChange[]; who?: string | undefined }> | Refused | NotUndone
 
-/** The name of who made a change, where that is another than who asks. */
+/** The name of a change's author, unless that is the person asking. */
 export const otherThan = ({ actorId }: ListAccess, { accountId, who }: NamedChange): string | undefined =>
   accountId === actorId ? undefined : (who ?? undefined)
 
-/** More are on no page of the history. */
+/** The most ticks undone together; no page of the history shows more. */
 const MAX_TICKS = 100
 
 const no = (status: NotUndone['status']) => new CalledOff<NotUndone>({ status })

@@ -20,8 +20,8 @@ interface Watched {
 export type ListWatcher = ReturnType<typeof listWatcher>
 
 /**
- * Tells who watches of each new version of a list that they may use, whichever web server changed it. For that it asks the
- * database once a second, in one query for all who watch here, and not at all while nobody does.
+ * Notifies listeners of each new version of their account's lists, whichever web server made it. It polls the database once a
+ * second, with one query for all listeners, and not at all while there are none.
  */
 export function listWatcher({ lists, beginJob }: Store, report: (error: unknown) => void) {
   const accounts = new Map<number, Watched>()
@@ -61,12 +61,12 @@ export function listWatcher({ lists, beginJob }: Store, report: (error: unknown)
       return (await lists.versions(db, [accountId])).map(({ list, version }) => ({ list, version }))
     },
 
-    /** Tells of all lists first, then of what changes. Returns what ends it. */
+    /** Calls `listener` with all lists first, then with each change. Returns a function that unsubscribes. */
     watch(accountId: number, listener: Listener): () => void {
       const watched = accounts.get(accountId) ?? { versions: undefined, listeners: new Set() }
       accounts.set(accountId, watched)
       watched.listeners.add(listener)
-      // Whoever comes later hears of what there is at once, as the first one did from the first look.
+      // A later listener gets the current versions at once; the first got them from the first poll.
       if (watched.versions) listener(changesBetween(new Map(), watched.versions))
       if (timer === undefined) plan()
       return () => {

@@ -18,7 +18,7 @@ export function numberCells(of: Cells): { number: string; unit: string | undefin
 }
 
 type Counted = Pick<FileItem, 'type' | 'thousandths' | 'unit' | 'shop' | 'done'> & {
-  /** What is to be looked at. */
+  /** The warning to show for this row. */
   doubt?: 'file.rounded' | 'file.thousands' | 'file.quantity'
   /** The other notation makes another number of it. */
   isOpen?: boolean
@@ -26,7 +26,7 @@ type Counted = Pick<FileItem, 'type' | 'thousandths' | 'unit' | 'shop' | 'done'>
   left: readonly ('quantity' | 'unit')[]
 }
 
-/** What its column says, where the number has a unit beside it already. */
+/** Reports the unit column as unread if it disagrees with the unit beside the number. */
 const otherUnit = (of: Cells, unit: string): 'unit'[] => (readUnit(of('unit') || unit).value === unit ? [] : ['unit'])
 
 export function readCounted(of: Cells, notation: Notation, sign: string): Counted {

@@ -59,7 +59,7 @@ function textOf(bytes: Uint8Array): string | undefined {
   const text = wide ? new TextDecoder(wide).decode(bytes) : (utf8In(bytes) ?? olderIn(bytes))
   const start = text.slice(0, 100_000)
   const controls = start.match(/[^\P{Cc}\s]/gu) ?? []
-  // One that came along is told where it stands.
+  // A few control characters do not make it binary; they are reported with their lines later.
   return controls.length > start.length / 100 ? undefined : text
 }
 
@@ -83,7 +83,7 @@ function wideOf(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | undefined {
   return even > start.length / 4 && odd < even / 10 ? 'utf-16be' : undefined
 }
 
-/** What Windows has where ISO 8859-1 has nothing to see. Some releases of Node's own decoder leave these as they are. */
+/** Windows-1252 from 0x80 to 0x9f. Some releases of Node's decoder leave these bytes as control characters. */
 const windows = '€\u0081‚ƒ„…†‡ˆ‰Š‹Œ\u008dŽ\u008f\u0090‘’“”•–—˜™š›œ\u009džŸ'
 /** Excel's “CSV (MS-DOS)” in Western Europe. */
 const dos =

@@ -10,7 +10,7 @@ import { type FileItem, type FileList, MAX_LINES, type NotRead, type ReadFile } 
 export const tooMany: NotRead = { why: { key: 'file.tooMany', params: { max: MAX_ITEMS } } }
 
 const MAX_SHOWN = 80
-/** Hardly anybody has so many; an account has room for fewer. */
+/** Reading stops at this many lists, which is more than an account may have. */
 const MAX_LISTS = 1000
 
 const shortened = (text: string, max = MAX_SHOWN): string =>
@@ -32,7 +32,7 @@ export const asListName = (name: string): string => shortened(cleanName(name), M
 
 const { type, thousandths, unit, shop, note } = entryForm.fields
 
-/** Lists as they are found in a file, with each item held against the rules for items. */
+/** Collects the lists and remarks of a file, and validates each item. */
 export function gathering() {
   const found: ReadFile = { lists: [], unread: [], doubts: [] }
   let count = 0
@@ -44,7 +44,7 @@ export function gathering() {
   const unread = remarkOn(found.unread)
   const doubt = remarkOn(found.doubts)
 
-  /** What is too long for a note is cut, and said. */
+  /** Cuts a note that is too long, with a warning. */
   function fittingNote(text: string, line: number | undefined): string {
     const whole = withoutUnseen(
       text
@@ -92,7 +92,7 @@ export function gathering() {
 
     isFull,
 
-    /** Lists, or that there is nothing to make of it. */
+    /** The lists, or the reason why the file is refused. */
     result(): ReadFile | NotRead {
       if (isFull()) return tooMany
       return found.lists.length > 0 || found.unread.length > 0 ? found : { why: { key: 'file.nothing' } }

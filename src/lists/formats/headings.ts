@@ -16,18 +16,18 @@ const bracketed = /^\[([^[\]]{2,})\]$/
 const bulleted = /^\s*(?:[-*+•·–—]|\d{1,3}[.)]|[☐☑✓✔])\s|^ \d/
 const boxed = /^\s*[-*+] \[[ xX]\] /
 
-/** Programs say so in their languages that something has no label. */
+/** How other programs say "no label", in the three languages. */
 const noLabel = /^(?:no|sem|sin|nenhuma) .*(?:label|categor|etiqueta|marcador|r[óo]tulo)/i
 /** A label of another program says where in a shop to look: it is no shop, and stands in the note, where one reads it there. */
 export const labelAsNote = (label: string): string => (noLabel.test(label) ? '' : label)
 
 const isEmpty = (line: string | undefined): boolean => line === undefined || line.trim() === ''
 
-/** As Markdown has it: bold where a word processor makes everything so, and with a stroke before a sign that means nothing. */
+/** Strips Markdown from a heading: bold around all of it, and backslash escapes. */
 const plain = (text: string): string =>
   (/^\*\*([^*]+)\*\*$/.exec(text)?.[1] ?? text).trim().replace(/\\([!-/:-@[-`{-~])/g, '$1')
 
-/** A name behind `#`, which `plain` makes itself again. */
+/** Escapes a name for a Markdown heading; `plain` reverses it. */
 export const asHeading = (text: string): string => text.replace(/\\(?=[!-/:-@[-`{-~])|[*]|#$/g, '\\$&')
 
 /** What an assistant, or a word processor, writes above some lines. */
@@ -45,10 +45,9 @@ function nextOf(lines: readonly string[]): string[] {
 }
 
 /**
- * Finds the headings of a text. Below `#` and an empty line, as editors and our own files have it, stands a list. Without that line
- * and before boxes it is a label of Mealie, each of which would be a list of its own; and before other lines a shop, as it is where
- * one writes items, which the rules for lines know.
- * @param isShop whether a heading names a shop that is known
+ * Finds the headings of a text. A `#` heading followed by an empty line names a list, as in our own files. Without that line it is
+ * one of Mealie's labels if the text has checkboxes, and otherwise a shop, which is left to `readEntries`.
+ * @param isShop whether a heading names a known shop
  */
 export function headingsIn(lines: readonly string[], isShop: (name: string) => boolean) {
   const next = nextOf(lines)
@@ -65,7 +64,7 @@ export function headingsIn(lines: readonly string[], isShop: (name: string) => b
     lines.some(line => bulleted.test(line)) && lines.every((line, index) => isMarked(line) || isAbove(index))
   const bare = areBare ? lines.flatMap((line, index) => (isMarked(line) ? [] : index)) : []
   const first = lines.findIndex(line => !isEmpty(line))
-  // One alone, above all, is what the list is called; and so is what an assistant says before its headings.
+  // The first line names the list if it is the only unmarked line, or if a bold heading follows it.
   const title = (bare.length === 1 && bare[0] === first) || bold.test(next[first] ?? '') ? first : undefined
 
   const above = (text: string): Heading => ({ of: isShop(text) ? 'shop' : 'label', text })

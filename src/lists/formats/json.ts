@@ -5,7 +5,7 @@ import type { FileList, NotRead, ReadFile } from './lists-in-file.ts'
 
 /** Lists in our own JSON: what we write, what the API and `GET /carrinho/` answer, and the copy of all of an account's data. */
 
-/** Undefined for a text that is none. */
+/** Undefined if the text is not JSON. */
 export function readJson(whole: string): ReadFile | NotRead | undefined {
   const start = whole.trimStart()
   if (!/^[{[]/.test(start)) return undefined
@@ -25,7 +25,7 @@ export function readJson(whole: string): ReadFile | NotRead | undefined {
   return refused === 'read' ? gathered.result() : { why: { key: refused } }
 }
 
-/** Deeper than lists ever are, which would take long to read. Brackets within texts count, too: more open than close in none. */
+/** Whether JSON is nested so deeply that parsing would be slow. Brackets in strings count, too; the limit leaves room for them. */
 function isDeep(json: string): boolean {
   let depth = 0
   for (let at = 0; at < json.length && depth < MAX_DEPTH; at += 1) {
@@ -39,7 +39,7 @@ const MAX_DEPTH = 1000
 
 const hasItems = (value: unknown): boolean => isObject(value) && Array.isArray(value.items)
 
-/** Puts what is there where it belongs, or says why there is nothing. */
+/** Gathers the lists in our own formats, or returns why there are none. */
 function readOwn(root: Json, gathered: Gathering): 'read' | 'file.noLists' {
   const lists = objectsIn(root.lists)
   const items = Array.isArray(root.items) ? root.items : undefined

@@ -45,7 +45,7 @@ export interface ReadFile {
   unread: Remark[]
   /** Lines that were read in one of several ways. */
   doubts: Remark[]
-  /** There where the other one would make other lists. */
+  /** The decimal sign that was assumed. Set only if the other one would give other quantities. */
   decimal?: Decimal
 }
 
@@ -57,5 +57,5 @@ export interface NotRead {
 /** Bytes of a file, and characters of a text. */
 export const MAX_MB = 5
 export const MAX_FILE = MAX_MB * 1024 * 1024
-/** With notes and empty rows. */
+/** The most lines in a file, notes and empty rows included. */
 export const MAX_LINES = 100_000

@@ -50,7 +50,7 @@ export function notationOf(
   return { decimal: isPoint ? 'point' : 'comma', by: 'guess' }
 }
 
-/** A spreadsheet that writes decimals so would divide its cells otherwise. */
+/** Whether the number has the decimal sign that usually goes with this delimiter. */
 const isUsual = (text: string, sign: string): boolean =>
   (sign === ';' && text.includes(',')) || (sign === ',' && text.includes('.'))
 
@@ -61,7 +61,7 @@ interface ReadNumber {
   isOpen: boolean
 }
 
-/** Undefined for what no item can have so much of. */
+/** Undefined if the number is no valid quantity. */
 export function readNumber(text: string, notation: Notation, sign: string): ReadNumber | undefined {
   const isOpen = isAmbiguous(text)
   const decimal = decimalOf(text) ?? notation.decimal

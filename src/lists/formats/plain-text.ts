@@ -23,7 +23,7 @@ function isFarTooLong(line: string): boolean {
 const MAX_AROUND = 60
 
 const MOST_ROUNDS = 10
-/** Of texts that are no items, as who wrote the messages of a chat: more are named without their lines. */
+/** With more leftover texts than this, such as the senders in a chat, their line numbers are not looked up. */
 const MOST_SOUGHT = 50
 
 /** Lines below one heading, the first of them at `from`. */
@@ -42,7 +42,7 @@ function entriesIn({ from, lines }: Block, { unread }: Gathering): { entries: En
     unread(line, { key: 'field.tooLong', params: { max: MAX_TEXT } }, from + index + 1)
     return ''
   })
-  // Without a line the heading above it may have none, and the one above that.
+  // Dropping a line may leave its heading empty, which is an error in the next round.
   for (let round = 0; round < MOST_ROUNDS && left.some(isVisible); round += 1) {
     const read = readEntries(left.join('\n'), { maxLines: MAX_ITEMS })
     if (read.ok) {
@@ -97,7 +97,7 @@ export function readText(text: string, { shops = [] }: ReadOptions): ReadFile | 
   const lines = text.split('\n')
   if (countVisible(lines) > MAX_ITEMS) return tooMany
   const header = lines.findIndex(isVisible)
-  // Of a spreadsheet with one column.
+  // Drops the header of a spreadsheet with a single column.
   if (isHeader(lines[header] ?? '') && header < lines.length - 1) lines[header] = ''
   const gathered = gathering()
   const headingAt = headingsIn(lines, name => known.has(fold(name)))

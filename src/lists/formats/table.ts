@@ -4,20 +4,20 @@ import { columnNamed, guessColumns, type Column as ItemColumn } from '../quick-e
 
 /** Finds out whether a text is a table, as spreadsheets save them, and what is in its columns. */
 
-/** Of an item, and of the list that it is on. */
+/** What a column holds: a field of an item, or of its list. */
 export type Column = ItemColumn | 'list' | 'template' | 'number' | 'label' | 'unsure' | 'nothing'
 
 /** What a row has in a column; empty where it has none. */
 export type Cells = (column: Column) => string
 
 export interface Table {
-  /** Between two cells. */
+  /** The delimiter. */
   sign: string
   /** In the order of the lines: the first one is line 1. */
   rows: string[][]
   /** Where its items begin. */
   start: number
-  /** As the row above them has them. */
+  /** The cells of the header. */
   names: readonly string[]
   columns: readonly (Column | undefined)[]
 }
@@ -25,7 +25,7 @@ export interface Table {
 const signs = ['\t', ';', ',', '|']
 /** Above the header there may be a title, who made it, and when. */
 const MAX_ABOVE = 20
-/** As many rows tell what is in the columns of all. */
+/** How many rows are sampled to guess the columns. */
 const SAMPLE = 60
 /** Nothing in a list has more; the rest of a row is left out, as millions of cells would hold the web server up. */
 const MAX_CELLS = 100
@@ -54,7 +54,7 @@ function columnsOf(names: readonly string[]): (Column | undefined)[] {
   // `Lista` may stand above the items, too.
   const hasName = items.some((column, index) => column === 'name' && own[index] === undefined) || own.includes('name')
   const hasList = hasName && own.includes('list')
-  // And a television has a model.
+  // `Modelo` means a template only beside a column of lists; otherwise it is a product's model.
   return names.map(
     (_, index) => (hasList || own[index] !== 'list' ? ofFiles(own[index], hasList) : undefined) ?? items[index]
   )
@@ -63,7 +63,7 @@ function columnsOf(names: readonly string[]): (Column | undefined)[] {
 const ofFiles = (column: Column | undefined, hasList: boolean): Column | undefined =>
   column === 'template' && !hasList ? 'other' : column
 
-/** Of several that may have the names, those without a letter number the rows. */
+/** If several columns could hold the names, those without letters are row numbers. */
 const withoutCounts = (columns: readonly (Column | undefined)[], rows: readonly string[][]): (Column | undefined)[] =>
   columns.map((column, index) =>
     column === 'name' &&
@@ -73,7 +73,7 @@ const withoutCounts = (columns: readonly (Column | undefined)[], rows: readonly 
       : column
   )
 
-/** Cells as a spreadsheet has them. A quote that nothing closes is one of the text. */
+/** Parses CSV. If a quote is never closed, all quotes count as ordinary characters. */
 function rowsOf(text: string, delimiter: string): string[][] {
   const options = { delimiter, newline: '\n' } as const
   const { data, errors } = Papa.parse<string[]>(text, options)
@@ -138,7 +138,7 @@ export function tableIn(text: string): Table | undefined {
       .findIndex(row => row.length <= MAX_CELLS && !isMarked(row) && isHeader(row, sign))
     return at < 0 ? [] : { sign, sample, at }
   })
-  // Below the first one a cell may hold what looks like another.
+  // The earliest header wins, as a cell further down may look like one.
   const [header] = headers.sort((one, other) => one.at - other.at)
   if (header) {
     const { sign, sample, at } = header

@@ -4,7 +4,7 @@ import { unmarked } from '../quick-entry/marks.ts'
 /** What spreadsheets, and people in them, write where something was bought, folded. */
 const yes = new Set('true verdadeiro verdadero v sim s si yes y 1 ok feito comprado bought done hecho'.split(' '))
 const no = new Set('false falso f nao n no 0 - ✗ ✘ ❌ ❎ ✖'.split(' '))
-/** It was bought then. */
+/** A date in the column means that the item was bought. */
 const date = /^\d{1,4}[./-]\d{1,2}[./-]\d{1,4}\b/
 
 /** Undefined for what is neither. */
@@ -19,8 +19,8 @@ export function meaningOf(cell: string): boolean | undefined {
 const isCross = (cell: string): boolean => /^[x×]$/i.test(cell)
 
 /**
- * Reads a column of ticks; undefined where nobody knows. A cross is a tick, unless others of the column are ticks already: then it is
- * what is crossed out of them.
+ * Returns a reader for a column of ticks, which gives undefined for an unclear cell. An x is a tick, unless the column has other
+ * ticks: then it may mean "no".
  */
 export function ticksIn(cells: Iterable<string>): (cell: string) => boolean | undefined {
   let hasTicks = false

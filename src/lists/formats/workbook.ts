@@ -10,9 +10,9 @@ import { asSheet } from './sheets.ts'
 
 /** What a workbook may have unpacked: 10,000 rows are 3 MB. */
 const MAX_UNPACKED = 24 * 1024 * 1024
-/** What other requests wait for. */
+/** Rows that are read before other requests get their turn. */
 const ROWS_AT_A_TIME = 200
-/** Behind them stands nothing of a list. */
+/** Columns beyond these are ignored. */
 const MAX_CELLS = 100
 
 /** A title, a header, and what was written below the items. */
@@ -20,7 +20,7 @@ const MAX_ABOVE = 100
 
 const ENTRY = Buffer.from('PK\x01\x02', 'latin1')
 
-/** As its directory says; an entry that is larger than that is not unpacked. */
+/** Adds up the sizes in the zip's directory. An entry that is larger than it claims is not unpacked. */
 function unpackedSize(bytes: Buffer): number {
   let size = 0
   for (let at = bytes.indexOf(ENTRY); at >= 0 && at + 28 <= bytes.length; at = bytes.indexOf(ENTRY, at + 4)) {
@@ -51,7 +51,7 @@ export async function textOfWorkbook(bytes: Buffer): Promise<{ text: string } | 
   }
 }
 
-/** At their places, as the spreadsheet numbers them; undefined if there are too many. */
+/** Reads a sheet, with its empty rows so that line numbers stay right. Undefined if it has too many. */
 async function rowsOf(bytes: Buffer, sheet: number): Promise<string[][] | undefined> {
   const rows: string[][] = []
   let count = 0
@@ -78,7 +78,7 @@ const asText = (rows: string[][]): string =>
 function textOf(value: CellValue): string {
   if (value instanceof Date) {
     const [day = '', time = ''] = value.toISOString().slice(0, 16).split('T')
-    // A time alone is one of the first day that there is.
+    // Excel stores a time without a date on its first day.
     return day < '1900-01-02' ? time : time === '00:00' ? day : `${day} ${time}`
   }
   // `1.125` could be a thousand and more.

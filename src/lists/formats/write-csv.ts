@@ -5,10 +5,10 @@ import type { FileItem, FileList } from './lists-in-file.ts'
 
 /** Lists as a spreadsheet opens them by a double click, where people speak a language. */
 
-/** Spreadsheets divide cells by what their numbers do not need. */
+/** Spreadsheets expect semicolons where the comma is the decimal sign. */
 const signs = { pt: ';', en: ',', es: ';' } as const
 
-/** A spreadsheet calculates with what begins so. An apostrophe that stands before it already gets another one. */
+/** A spreadsheet takes a cell that begins like this for a formula. Leading apostrophes are escaped, too, so that they read back. */
 const begins = /^'*[=+\-@\t\r＝＋－＠]/
 const shielded = (text: string): string => (begins.test(text) ? `'${text}` : text)
 

@@ -26,14 +26,14 @@ interface Options {
 }
 
 /**
- * Each server leaves a mark in its folder and looks for those of the others: they are one folder, or pictures that one was
- * given the other does not have. A mark is there before its row and after it, so a row without one is another folder's; and
- * a server has its row before it looks: of two that start at one moment one sees the other.
- * @throws ConfigError when the folder cannot be used, or is not that of the servers that run
+ * Checks that all servers share one folder: each leaves a mark there and looks for the marks of the others. A mark is written
+ * before the server's row and removed after it, so a row without a mark means another folder. A server writes its row before it
+ * checks, so of two that start together at least one sees the other.
+ * @throws ConfigError when the folder cannot be used, or is not that of the running servers
  */
 export async function watchFolder({ store, files, lifecycle, report }: Options): Promise<FolderWatch | undefined> {
   const { folder } = files
-  // In DATA_DIR it is wherever the database is.
+  // A folder in DATA_DIR lies beside the embedded database, so every server has the same one.
   if (!folder || folder.isOwn) return undefined
   const { instance: id, serverName: name } = lifecycle
   let isKnown = false
@@ -51,7 +51,7 @@ export async function watchFolder({ store, files, lifecycle, report }: Options):
       !isKnown
     )
     if (missing.length > 0) {
-      // Who left meanwhile took its mark along.
+      // A server that stopped meanwhile has removed its mark.
       const still = new Set((await liveFolders(store, db, now)).map(other => other.id))
       missing = missing.filter(other => still.has(other))
     }
@@ -95,7 +95,8 @@ export async function watchFolder({ store, files, lifecycle, report }: Options):
       () => {
         underWay = check()
           .then(() => {
-            // One that started while its folder was away was not looked at: better no pictures than some that only it has.
+            // The folder could not be checked at the start. If it is the wrong one, refuse pictures that no other server would
+            // find.
             if (!isKnown) files.foreign(unseen.length > 0)
             isKnown ||= unseen.length === 0
             if (listed(unseen) !== reported) report({ unseen })
@@ -121,11 +122,11 @@ export async function watchFolder({ store, files, lifecycle, report }: Options):
   }
 }
 
-/** What no waiting mends. */
+/** Errors that mean a wrong setting, not an outage. */
 const WRONG = new Set(['ENOENT', 'ENOTDIR', 'EACCES', 'EPERM', 'EROFS', 'ENAMETOOLONG'])
 
 const MAX_LISTED = 400
-/** As it is stored: cut off between names. */
+/** Joins as many whole names as fit the column. */
 function listed(names: readonly string[]): string {
   let list = ''
   for (const name of names) if (list.length + name.length < MAX_LISTED) list += list === '' ? name : `,${name}`

@@ -10,10 +10,10 @@ const TEXTS = {
   busy: 'picture.busy'
 } as const satisfies Record<FilesProblem, MessageKey>
 
-/** What people are told. */
+/** The key of the message that explains a problem with the folder. */
 export const problemText = (problem: FilesProblem) => TEXTS[problem]
 
-/** As a request fails with it that asks for nothing else. */
+/** The error for a request that cannot do without the folder. */
 export function failureOf(error: FilesError): AppError {
   switch (error.problem) {
     case 'off':

@@ -33,14 +33,14 @@ export const pictureStore = {
     return db.select(columns).from(pictures).where(isOneOf)
   },
 
-  /** How many an account has, which stays so until the transaction ends. */
+  /** Counts an account's pictures, and locks the account so that the count holds until the transaction ends. */
   async count(tx: Db, accountId: number): Promise<number> {
     await tx.forUpdate(tx.select({ id: accounts.id }).from(accounts).where(eq(accounts.id, accountId)))
     const [row] = await tx.select({ n: count() }).from(pictures).where(eq(pictures.accountId, accountId))
     return row?.n ?? 0
   },
 
-  /** It is named again, if it is there. */
+  /** Marks a picture as in use. False if the account does not have it. */
   touch: async (tx: Db, accountId: number, hash: string): Promise<boolean> =>
     (await tx.update(pictures).set({ unnamedSince: null }).where(isOne(accountId, hash))).affectedRows > 0,
 
@@ -71,7 +71,7 @@ export const pictureStore = {
     return (await db.select({ id: items.id }).from(items).where(names).limit(1)).length > 0
   },
 
-  /** Whether a change since then speaks of it, and could be taken back. */
+  /** Whether a change since then refers to the picture, so that an undo could bring it back. */
   async isNamedByChange(db: Db, accountId: number, hash: string, since: number): Promise<boolean> {
     const mine = db.select({ id: lists.id }).from(lists).where(eq(lists.ownerId, accountId))
     const found = await db
@@ -86,7 +86,7 @@ export const pictureStore = {
     await db.update(pictures).set({ unnamedSince }).where(isOne(accountId, hash))
   },
 
-  /** Unless it was named again meanwhile. */
+  /** Deletes an unused picture's row, unless it came into use again meanwhile. */
   async remove(db: Db, { accountId, hash, unnamedSince }: CheckedPicture): Promise<number> {
     if (unnamedSince === null) return 0
     const isUnnamed = and(isOne(accountId, hash), eq(pictures.unnamedSince, unnamedSince))

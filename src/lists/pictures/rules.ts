@@ -28,7 +28,7 @@ const WRITE_MS = 8000
 /** Rows that are read at a time. */
 const PART = 100
 
-/** `notTaken`: what was sent is none, and why. `tooManyPictures`: the item has three. `accountFull`: the account has too many. */
+/** `notTaken`: the upload is no usable picture. `tooManyPictures`: the item has three. `accountFull`: the account has too many. */
 type NotAdded =
   | NotThere
   | Stale
@@ -74,9 +74,9 @@ export function pictureRules({ changes, items, pictures }: Store, files: Files) 
     files,
 
     /**
-     * Adds a picture to an item. Its files are on the disk before any row names them; what then comes to nothing is swept
-     * away. The same picture again is there once. What was done with this key before is told without the item and the folder.
-     * @throws FilesError when it could not be kept
+     * Adds a picture to an item, unless the item has it. The files are written before any row refers to them; the sweep removes
+     * them if the change fails. A repeated request is answered by its key, without the item or the folder.
+     * @throws FilesError when the files could not be written
      */
     async add(
       db: DbSession,
@@ -147,7 +147,7 @@ export function pictureRules({ changes, items, pictures }: Store, files: Files) 
     },
 
     /**
-     * All pictures of an account, large, one read when the one before was taken. One whose file was lost is not among them.
+     * Yields an account's pictures at full size, one at a time, and skips those whose file is lost.
      * @throws FilesError
      */
     async *allOf(

@@ -3,12 +3,12 @@ import type { Files } from '../../files/files.ts'
 import type { Store } from '../../open-store.ts'
 
 const DAY_MS = 24 * 60 * 60_000
-/** Longer than any change can be taken back: until then it may be named again. */
+/** An unused picture is kept for longer than an undo can bring it back. */
 const KEEP_UNNAMED_MS = 31 * DAY_MS
-/** A file that is about to be named is never that old: whoever names it has just written it. */
+/** A younger file may belong to an upload whose row is not written yet. */
 const KEEP_FILES_MS = DAY_MS
 const ROWS = 200
-/** Of the 256 parts of the folder. */
+/** How many of the 256 subfolders one round checks. */
 const PARTS = 16
 const FILES_OF_PART = 1000
 /** Files that are looked for in the database, and set aside, at a time. */
@@ -45,7 +45,7 @@ async function forget(
         if (unnamedSince !== null) await db.repeatable(() => pictures.setUnnamed(db, row, null))
       } else if (unnamedSince === null) await db.repeatable(() => pictures.setUnnamed(db, row, now))
       else if (unnamedSince < now - KEEP_UNNAMED_MS) {
-        // Put back and taken away again since: then it counts from there.
+        // It was restored and removed again meanwhile, so its month starts anew.
         if (await pictures.isNamedByChange(db, accountId, hash, now - KEEP_UNNAMED_MS)) {
           await db.repeatable(() => pictures.setUnnamed(db, row, now))
         } else removed += await db.repeatable(() => pictures.remove(db, row))
@@ -70,7 +70,7 @@ async function takeAway(store: Store, files: Files, options: SweepOptions): Prom
         some.filter(hash => !named.has(hash)),
         keepFilesMs
       )
-      // Who named one while it was still in its place wrote it anew, or is seen now.
+      // An upload of the same file meanwhile either wrote it again, or has its row by now.
       const late = await namedOf(store, aside)
       await files.takeAway(
         aside.filter(hash => !late.has(hash)),

@@ -233,7 +233,7 @@ function withMark(text: string): Named | undefined {
   return ahead && { ...ahead, name: first.after }
 }
 
-/** Each with what stands in the text for a quoted name. The first that is certain is right. */
+/** Reads one way of writing an amount; the first reader that matches wins. `quoted` is the placeholder for a quoted name. */
 type Reader = (text: string, quoted: string) => Named | undefined
 const before: readonly Reader[] = [
   ...[withBrackets, withTimesBefore, withQuarters, inWords],
@@ -241,7 +241,7 @@ const before: readonly Reader[] = [
 ]
 const after: readonly Reader[] = [withTimesAfter, withUnitAfter]
 const readers = [...before, withMark, ...after, withCountAfter]
-/** For what stands beside a mark: with marks in it, too, each would be read three times for each of the others. */
+/** The readers for one side of a mark. `withMark` is left out, as its recursion would take exponential time. */
 const unmarkedReaders = [...before, ...after]
 
 /** A name and how much of it; undefined where the whole text is a name. `quoted` is its stand-in for a quoted name. */

@@ -36,9 +36,9 @@ const columnOf = new Map(
 export const columnNamed = (name: string): Column | undefined => columnOf.get(fold(name).replace(/[.:?]$/, ''))
 
 export interface Table {
-  /** Between two cells. */
+  /** The delimiter. */
   sign: string
-  /** As the line above the rows has them. */
+  /** The cells of the header. */
   names: readonly string[]
   /** What is in them; undefined: something else. */
   columns: readonly (Column | undefined)[]
@@ -46,7 +46,7 @@ export interface Table {
 
 export type Row = Own & { note: string }
 
-/** Those behind them say nothing of a quantity or a shop. */
+/** Only this many cells are searched for a quantity or a shop. */
 const MAX_CELLS = 12
 
 /** A cell may stand in quotes, each of its own twice. */
@@ -59,7 +59,7 @@ const split = (line: string, sign: string): string[] =>
 const inPipes = /^\|(.*)\|$/
 const withoutPipes = (line: string): string => inPipes.exec(line.trim())?.[1] ?? line
 
-/** What a line says that names the columns of those below it. */
+/** Reads a header line; undefined if the line is none. */
 export function tableOf(line: string): Table | undefined {
   const sign = ['\t', '|', ';', ','].find(one => withoutPipes(line).includes(one))
   // With a bullet it is an item of our own lists, whatever that is called.
@@ -74,7 +74,7 @@ export function cellsIn(line: string, text: string, table?: Table): string[] | u
   if (table && withoutPipes(line).includes(table.sign)) return split(withoutPipes(line), table.sign)
   if (text.includes('\t')) return split(text, '\t')
   if (inPipes.test(line.trim())) return split(withoutPipes(line), '|')
-  // Without a bullet, as our own lists have, and quotes.
+  // A line with quotes, or with a bullet as in our own lists, is no row.
   return /^- |"/.test(line)
     ? undefined
     : ['|', ';']

@@ -11,7 +11,7 @@ import { areNumbered, onlyMarks, unmarked } from './marks.ts'
 import { messageIn } from './messages.ts'
 import { type Heading, headingOf } from './shops.ts'
 
-/** A name and a shop, and what may stand around them. The readers of a line take up to the square of its length. */
+/** The longest line. Parsing takes time up to the square of its length. */
 export const MAX_LINE = 600
 export const MAX_LINES = 200
 export const MAX_NOTE = 500
@@ -33,7 +33,7 @@ export type Entries =
       entries: Entry[]
       /** What was written and is part of none: who sent a message, what a list is called, what its columns are. */
       left: string[]
-      /** Of each entry what is neither its shop nor a mark: its name, where that is known. @see readingsOf */
+      /** Each entry's text without shop and marks, which as a whole may be a known name. @see readingsOf */
       texts: string[]
       /** What a single line may mean instead: several things, or all of it one. */
       others: Entry[]
@@ -50,7 +50,7 @@ interface Line {
 
 export const noteLine = /^\s+> ?(.*)$/
 
-/** Those that say something, without who sent them; of more than `most` the first ones, and one more. */
+/** The lines with content, without the senders of chat messages. Stops at one more than `most`. */
 function linesOf(text: string, most: number, left: string[]): Line[] {
   const all = text.split(/\r\n|[\n\r\u2028\u2029]/)
   const lines: Line[] = []
@@ -104,7 +104,7 @@ export function readEntries(text: string, { maxLines = MAX_LINES, shops: known =
   let table: Table | undefined
   /** The latest heading, and what became of it. */
   let open: (Heading & { line: number; hasLines: boolean; isUsed: boolean }) | undefined
-  /** A heading that nothing stands under is an error, unless it is one of headings. */
+  /** A heading without lines is an error, unless a subheading follows. */
   const close = (next?: Heading) => {
     if (open && !open.hasLines && !(next && next.level > open.level)) {
       errors.push({ line: open.line, ...fail('quick.onlyShop') })
@@ -143,7 +143,7 @@ export function readEntries(text: string, { maxLines = MAX_LINES, shops: known =
       said: { ...value.said, shop: value.said.shop || shop !== '' },
       line
     })
-    // Of a paste each line is an item.
+    // Only a single line may name several items.
     const { items, isCertain, mayBeOne } =
       isAlone && !cells && own.text === content ? readSeveral(content, knownShops) : NOT_SEVERAL
     const read = cells ? readCells(cells, table) : readLine(content, isNumbered, knownShops)

@@ -22,7 +22,7 @@ export interface Entry {
   line: number
 }
 
-/** What a line says, and what of it is neither its shop nor a mark; empty: its name is certain. */
+/** A parsed line. `text` is the line without shop and marks, or empty if the name was quoted. */
 export type Own = Omit<Entry, 'note' | 'line'> & { text: string }
 
 /** A character of no alphabet that is not in the text. */
@@ -44,7 +44,7 @@ function withoutVerb(text: string): string {
   return verbs.has(fold(verb)) && !prepositions.has(fold(next)) ? text.slice(whole.length) : text
 }
 
-/** What a line says of all that it names. */
+/** A line split into its item text and its shops. */
 interface Divided {
   body: string
   shops: string[]
@@ -63,12 +63,12 @@ function plainLine(line: string): Plain {
   const text = withoutEmphasis(quoted ? line.replace(quotedName, `$1${stand}`) : line)
     .replace(/\s+/g, ' ')
     .trim()
-    // As between the parts of a sentence.
+    // Drops a comma or semicolon at the end.
     .replace(/([^\s,;@]) ?[,;]$/, '$1')
   return { text, quoted, stand }
 }
 
-/** Divides what is a line's own, without a shop above it, or a part of that. */
+/** Splits a line, or a part of it, into item text and shops. */
 function dividePart({ text, quoted, stand }: Plain, known: KnownShops): Field<Divided> {
   const back = (part: string) => part.split(stand).join(quoted)
   const divided = divide(withSign(text, known), stand, known)

@@ -56,7 +56,7 @@ const emphasized = /(^|[\s(*_])(\*{1,3}|_{1,3}|`)([^\s*_`](?:[^*_`]*[^\s*_`])?)\
 export const withoutEmphasis = (text: string): string =>
   /[*_`]/.test(text) ? text.replace(emphasized, '$1$3').replace(emphasized, '$1$3') : text
 
-/** As one of a numbered list may begin. */
+/** Whether a text begins like a line of a numbered list. */
 export const looksNumbered = (text: string): boolean => numbered.test(text) || tight.test(text)
 
 /** `3 - leite` may be three of it. */

@@ -33,11 +33,11 @@ function isThing(part: string): boolean {
   return !prepositions.has(first) && !notCounted.has(first) && !isQuality(words)
 }
 
-/** Behind a shop another one, which is known or named twice. */
+/** Whether a part that follows a shop is a shop, too: a known one, or the same again. */
 const isOther = (part: string, shops: readonly string[], known: KnownShops): boolean =>
   shops.length > 0 && (known.has(fold(part)) || shops.some(shop => fold(shop) === fold(part)))
 
-/** What a part says more of the one before it, whose shop stays at its end. */
+/** Appends a description to a part, in front of its shop. */
 function withMore(part: string, more: string): string {
   const at = part.search(shopSign)
   return at < 0 ? `${part}, ${more}` : `${part.slice(0, at)}, ${more}${part.slice(at)}`
@@ -66,7 +66,7 @@ const isShort = (part: string): boolean => {
 
 export interface Parts {
   parts: string[]
-  /** They are as many things. Otherwise all of it is one. */
+  /** Whether the parts are certainly separate items. Otherwise the line is read as one. */
   isCertain: boolean
   /** All of it may be one thing, too. A shop among them is not that of all, but what follows it may be another: `pão @Lidl, Aldi`. */
   mayBeOne: boolean

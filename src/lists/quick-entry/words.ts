@@ -59,7 +59,7 @@ const isHow = (word: string): boolean => qualities.has(word) || /[^e]ed$/.test(w
 /** Folded words that say how something is and name nothing: `fatiado fino`, `fresco do dia`; not `white bread`. */
 export const isQuality = ([first = '', second]: readonly string[]): boolean =>
   isHow(first) && (second === undefined || isHow(second) || prepositions.has(second) || andWords.has(second))
-/** What somebody will do with it. */
+/** Verbs that are dropped in front of a name: `comprar café`. */
 export const verbs = new Set(['comprar', 'trazer', 'traer', 'buy'])
 /** After a number in letters they make a name of both: a pizza, a quarter. */
 export const notCountedInWords = new Set(
@@ -68,7 +68,7 @@ export const notCountedInWords = new Set(
     'quarto quartos cuarto cuartos quarter quarters terco tercos tercio tercios third thirds'
   ).split(' ')
 )
-/** Whose names end with a number: `omega 3`, `fraldas 4`. */
+/** Products whose names end with a number: `omega 3`, `fraldas 4`. */
 export const numberedNames = new Set(
   (
     'omega iphone ipad galaxy pixel windows fifa playstation ps xbox formula aptamil nan dodot pampers huggies ' +

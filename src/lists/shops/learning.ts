@@ -63,7 +63,7 @@ export function shopLearning(store: Store, report: (error: unknown) => void) {
     }
   }
 
-  /** Returns at once. */
+  /** Queues ticked items to learn from, without waiting. */
   const walked = (accountId: number, ticked: readonly Ticked[]): void => {
     learning = learning.then(() => learn(accountId, ticked)).catch(report)
   }

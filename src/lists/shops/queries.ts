@@ -20,7 +20,7 @@ export const shopOrderStore = {
       .where(eq(shopOrders.accountId, accountId))
   },
 
-  /** All that is kept of them. */
+  /** An account's orders with all their columns. */
   whole: async (db: Db, accountId: number): Promise<ShopOrderRow[]> =>
     db.select().from(shopOrders).where(eq(shopOrders.accountId, accountId)),
 

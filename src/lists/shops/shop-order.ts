@@ -9,7 +9,7 @@ interface Tick {
 
 export interface Trip {
   shop: string
-  /** Of its last tick. */
+  /** The time of its last tick. */
   at: number
   /** The names in the order in which they were ticked; those of one moment are of no order among themselves. */
   stops: readonly (readonly string[])[]
@@ -18,7 +18,7 @@ export interface Trip {
 const HOUR = 3_600_000
 /** After so long without a tick it is another trip. */
 const PAUSE = 3 * HOUR
-/** Between two ticks of a walk from one shop to another there is no such pause. */
+/** An item with several shops is assigned to the shop of a tick that is at most this far away. */
 const NEAR = HOUR / 2
 /** What a trip says counts half after this time. */
 const HALF_LIFE = 60 * 24 * HOUR
@@ -26,7 +26,7 @@ const HALF_LIFE = 60 * 24 * HOUR
 export const HOLD = { byHand: 1.5, learned: 0.25 } as const
 /** Names that a shop's order holds. */
 export const MAX_ORDERED = 300
-/** Sums that differ by no more are the same. */
+/** The tolerance for comparing scores. */
 const ALIKE = 1e-9
 const MAX_SWEEPS = 8
 
@@ -156,7 +156,7 @@ export function nextOrder(known: readonly string[], trips: readonly Trip[], now:
 /** By how much a should come before b. */
 type Score = (a: number, b: number) => number
 
-/** Where a name fits best among others: for one that stood at `from` the nearest of these places. */
+/** Finds the best places for a name: `nearest` to its old index `from`, with the `gain` in score, and `forNew` for a new name. */
 function bestPlace(others: readonly number[], name: number, score: Score, from = 0) {
   // At place i the name stands before those from i on; one step to the right turns one pair.
   const values = [0]
