@@ -129,6 +129,20 @@ forEachEngine('changing an item', engine => {
     assert.equal((await rows(client))[0]?.local, 'Aldi')
   })
 
+  test('keeps another’s change of a field that was not touched, after a choice about a different field', async t => {
+    const client = await signedIn(t, site.server)
+    await client.addItem({ tipo: 'Leite', quantidade: 2, local: 'Mercado' })
+    const id = (await rows(client))[0]?.id
+    const [one, two] = [await open(client, id), await open(client, id)]
+    await client.postRaw(`/carrinho/artigo/${id}`, { ...one, local: 'Lidl', note: 'sem lactose' })
+    const conflict = await client.postRaw(`/carrinho/artigo/${id}`, { ...two, local: 'Aldi', quantity: '7' })
+    assert.equal(conflict.status, 409)
+    const again = fieldsIn(conflict.text, /<form method="post" action="[^"]*\/artigo\//)
+    assert.equal((await client.postRaw(`/carrinho/artigo/${id}`, { ...again, pick_local: 'yours' })).status, 303)
+    const [row] = await rows(client)
+    assert.deepEqual([row?.local, row?.quantidade, row?.note], ['Aldi', 7, 'sem lactose'])
+  })
+
   test('says what is wrong at the field, and what is gone', async t => {
     const client = await signedIn(t, site.server)
     await client.addItem({ tipo: 'Leite' })

@@ -161,7 +161,9 @@ export function itemPage(
           const name = entryForm.fields[field as FieldName].name
           return { field: field as FieldName, theirs: theirs[name] ?? '', yours: form[name] ?? '' }
         })
-        return refuseForm(request, reply, 'conflict', pageWith({ item, form, choices }))
+        // All other fields show the item as it is now, or the next save would put their old values back.
+        const yours = Object.fromEntries(choices.map(({ field, yours }) => [entryForm.fields[field].name, yours]))
+        return refuseForm(request, reply, 'conflict', pageWith({ item, form: { ...theirs, ...yours }, choices }))
       }
       if (!('listId' in result)) {
         if (result.status === 'noList') throw notFound()
