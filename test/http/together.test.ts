@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { invite, join, signedInAs } from '../helper/invitations.ts'
-import { rowOf } from '../helper/rows.ts'
+import { accept, invite, join, signedInAs } from '../helper/invitations.ts'
+import { rowForm, rowOf } from '../helper/rows.ts'
 import {
   type Client,
   decodeHtml,
@@ -131,6 +131,45 @@ forEachEngine('two people on one list', engine => {
       {}
     )
     assert.match(await textAt(ines, '/carrinho/historico'), /Alteração anulada\./, 'that was her own')
+  })
+
+  test('are offered to bring back a deleted item only if they may change the list', async t => {
+    const { ines, rui, base, id } = await two(t)
+    const bea = await signedInAs(t, site.server, 'Bea')
+    await join(ines, bea, { role: 'reader' })
+    await press(ines, '/carrinho/apagar', { id })
+    for (const client of [rui, bea]) {
+      await client.get(`${base}/artigo/${id}`)
+      assert.match(await textAt(client, `${base}/`), /foi apagado entretanto por Inês/)
+      assert.equal(client.page.includes(`action="${base}/anular"`), client === rui)
+    }
+  })
+
+  test('are told what became of the box that they unticked, when the item that they ticked was deleted', async t => {
+    const { ines, rui, base, id } = await two(t)
+    await tick(ines, '/carrinho', id)
+    await ines.addItem({ tipo: 'Pão' })
+    const form = await rowForm(rui, `${base}/`, 'Pão')
+    await press(ines, '/carrinho/apagar', { id: String((await rowOf(ines, 'Pão'))?.id) })
+    await rui.postRaw(`${base}/marcar`, form)
+    assert.match(await textAt(rui, `${base}/`), /«Leite» voltou à lista/)
+  })
+
+  test('are told of ticked and unticked boxes separately', async t => {
+    const { ines, rui, base, id } = await two(t)
+    await tick(ines, '/carrinho', id)
+    await ines.addItem({ tipo: 'Pão' })
+    await rui.postRaw(`${base}/marcar`, await rowForm(rui, `${base}/`, 'Pão'))
+    assert.match(await textAt(rui, `${base}/`), /1 artigo marcado\. 1 artigo voltou à lista\./)
+  })
+
+  test('both read in a search that an item is on an archived list', async t => {
+    const { ines, rui } = await two(t)
+    const party = String((await ines.post('/listas/', { name: 'Festa' })).headers.location).slice(0, -1)
+    await press(ines, `${party}/`, { entry: 'velas' })
+    await accept(rui, await invite(ines, {}, party))
+    await press(ines, `${party}/guardar`, {})
+    for (const client of [ines, rui]) assert.match(await textAt(client, '/procurar?q=velas'), /lista arquivada/)
   })
 
   test('change two fields of one item, and both hold', async t => {

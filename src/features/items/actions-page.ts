@@ -11,7 +11,7 @@ import type { History } from '../../lists/history.ts'
 import { parseId, parseVersion } from '../../lists/ids.ts'
 import type { Carts, Item } from '../../lists/items.ts'
 import { formatAmount } from '../../lists/quantity.ts'
-import { alsoRemoved, saveTicks, saveTicksToo } from './checkboxes.ts'
+import { saveTicks, saveTicksToo } from './checkboxes.ts'
 import { backTo } from './filter.ts'
 import { respondRemoved } from './removed-items.ts'
 import { parseNewQuantity, parseSeen, parseStep, rowForm, rowKey, saysTicks } from './row-forms.ts'
@@ -66,8 +66,7 @@ export function listActions(pages: FastifyInstance, { carts, history }: Parts): 
     if (missing.length === asked.length) {
       return respondRemoved(history, request, reply, missing, { status, missing })
     }
-    const also = alsoRemoved(missing)
-    return done(request, reply, version, { ...message, ...(also && { also }) }, { status, missing })
+    return done(request, reply, version, message, { status, missing })
   })
 
   pages.post('/quantidade', options, async (request, reply) => {

@@ -22,16 +22,24 @@ export async function saveTicks(carts: Carts, request: FastifyRequest): Promise<
   if (asked.length === 0) return undefined
   const result = await carts.tick(db, list, ticks, rowKey(fields, 'tick', ...done, '|', ...open))
   if (result.status === 'reused' || result.status === 'noList') return result
-  const found = asked.filter(id => !result.missing.includes(id))
-  const isTicked = done.length > 0
-  // Who has no script is told of one item by its name.
-  const [only] = found
-  const item =
-    only !== undefined && found.length === 1 && !wantsJson(request) ? await carts.find(db, list, only) : undefined
-  const message: Said = item
-    ? { key: isTicked ? 'list.js.ticked' : 'list.js.unticked', params: { type: item.type } }
-    : { key: isTicked ? 'flash.tickedMany' : 'flash.untickedMany', params: { count: found.length } }
-  return { ...result, asked, message }
+  const { missing } = result
+  const count = missing.length
+  if (count === asked.length) {
+    return { ...result, asked, message: { key: count === 1 ? 'flash.gone' : 'flash.goneMany', params: { count } } }
+  }
+  const isThere = (id: number) => !missing.includes(id)
+  const said = await ticksInWords(carts, request, done.filter(isThere), open.filter(isThere))
+  return { ...result, asked, message: { ...said, also: [...(said.also ?? []), ...(alsoRemoved(missing) ?? [])] } }
+}
+
+/** Names a single item, and counts several. Scripts know the names, so none is looked up for them. */
+async function ticksInWords(carts: Carts, request: FastifyRequest, done: number[], open: number[]): Promise<Said> {
+  const [only, second] = [...done, ...open]
+  const item = only && !second && !wantsJson(request) && (await carts.find(request.db, request.list, only))
+  if (item) return { key: done.length > 0 ? 'list.js.ticked' : 'list.js.unticked', params: { type: item.type } }
+  const unticked: Said = { key: 'flash.untickedMany', params: { count: open.length } }
+  if (done.length === 0) return unticked
+  return { key: 'flash.tickedMany', params: { count: done.length }, also: open.length > 0 ? [unticked] : [] }
 }
 
 /** Saves the checkboxes that came with another button. Returns what people are to be told of them. */
@@ -42,5 +50,5 @@ export async function saveTicksToo(carts: Carts, request: FastifyRequest): Promi
 }
 
 /** Tells how many of the ticked items are no longer on the list. */
-export const alsoRemoved = (missing: readonly number[]): Said[] | undefined =>
+const alsoRemoved = (missing: readonly number[]): Said[] | undefined =>
   missing.length > 0 ? [{ key: 'flash.goneToo', params: { count: missing.length } }] : undefined

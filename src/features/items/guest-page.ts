@@ -7,14 +7,13 @@ import { languageOf, translateFor } from '../../http/language.ts'
 import { linkScope } from '../../http/link-scope.ts'
 import { guestDoor } from '../../http/list-door.ts'
 import { nothingWrong, respond, type Wrong } from '../../http/respond.ts'
-import type { Said } from '../../i18n/index.ts'
 import { newKey } from '../../keys.ts'
 import { quickForm } from '../../lists/item-schema.ts'
 import type { Carts } from '../../lists/items.ts'
 import { readEntries } from '../../lists/quick-entry/entries.ts'
 import type { Sharing } from '../../lists/sharing.ts'
 import { addedInWords } from './added.ts'
-import { alsoRemoved, saveTicks } from './checkboxes.ts'
+import { saveTicks } from './checkboxes.ts'
 import { errorIn, itemsIn } from './entry-text.ts'
 import { filterIn } from './filter.ts'
 import { asShown, type ShownRow, showList } from './shown-list.ts'
@@ -24,13 +23,6 @@ const guestForm: AnyForm = {
   fields: quickForm.fields,
   hidden: ['operation', 'boxes', 'was', 'pagina'],
   repeated: ['done']
-}
-
-/** What became of the boxes; others may have taken the items off the list meanwhile. */
-function tickedInWords({ asked, missing, message }: { asked: number[]; missing: number[]; message: Said }): Said[] {
-  const count = missing.length
-  if (count < asked.length) return [message, ...(alsoRemoved(missing) ?? [])]
-  return [count === 1 ? { key: 'flash.gone' } : { key: 'flash.goneMany', params: { count } }]
 }
 
 /** A list for whoever has a guest's link: to be read, or to be ticked and added to as well. */
@@ -100,7 +92,7 @@ export async function guestPage(
       }
       const added = entry === '' ? undefined : await add(request, reply, fields, entry)
       if (added?.refused) return added.refused
-      const said = [...(added?.message ? [added.message] : []), ...(saved ? tickedInWords(saved) : [])]
+      const said = [...(added?.message ? [added.message] : []), ...(saved ? [saved.message] : [])]
       const [first, ...others] = said.flatMap(({ also = [], ...one }) => [one, ...also])
       return respond(request, reply, {
         goTo: addressOf(request, filterIn(fields).page),

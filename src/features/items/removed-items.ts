@@ -3,6 +3,7 @@ import { fieldsOf } from '../../http/forms.ts'
 import { translateFor } from '../../http/language.ts'
 import { respond } from '../../http/respond.ts'
 import type { Said } from '../../i18n/index.ts'
+import { suffices } from '../../lists/access.ts'
 import type { History, Removal } from '../../lists/history.ts'
 import { addressOf, filterIn } from './filter.ts'
 
@@ -17,7 +18,7 @@ function messageOf(removal: Removal | undefined, count: number): Said {
 
 /**
  * Answers a request that did nothing because somebody removed its items from the list meanwhile. Where the change that
- * removed them is known, the answer offers to undo it.
+ * removed them is known, the answer offers those who may write to undo it.
  */
 export async function respondRemoved(
   history: History,
@@ -29,7 +30,7 @@ export async function respondRemoved(
   const { db, list } = request
   const removal = await history.removalOf(db, list, ids)
   const message = messageOf(removal, ids.length)
-  const undo = removal && { path: `${list.base}/anular`, version: removal.version }
+  const undo = removal && suffices(list.role, 'writer') && { path: `${list.base}/anular`, version: removal.version }
   return respond(request, reply, {
     goTo: addressOf(list, filterIn(fieldsOf(request))),
     flash: { kind: 'info', ...message, ...(undo ? { undo } : {}) },

@@ -1,5 +1,6 @@
 import { and, desc, eq, isNull, lte } from 'drizzle-orm'
 import { placeOfItems } from '../../lists/access.ts'
+import { MAX_ID } from '../../lists/ids.ts'
 import type { Db } from '../../store/db.ts'
 import { accounts, items, lists, members } from '../../store/tables.ts'
 
@@ -17,11 +18,7 @@ const itemColumns = {
 
 export type ItemRow = Pick<typeof items.$inferSelect, keyof typeof itemColumns>
 export type ListRow = Pick<typeof lists.$inferSelect, 'id' | 'firstOf' | 'name' | 'putAwayAt'>
-
-/** Above any item's number. */
-const LAST = 2_147_483_647
-
-export type SearchStore = typeof searchStore
+type SharedRow = ItemRow & Pick<ListRow, 'putAwayAt'> & { list: string; owner: string }
 
 /** What an account has on all its lists. */
 export const searchStore = {
@@ -30,14 +27,14 @@ export const searchStore = {
     db
       .select(itemColumns)
       .from(items)
-      .where(and(eq(items.accountId, accountId), lte(items.id, before === undefined ? LAST : before - 1)))
+      .where(and(eq(items.accountId, accountId), lte(items.id, before === undefined ? MAX_ID : before - 1)))
       .orderBy(desc(items.id))
       .limit(limit),
 
   /** On lists that others share with the account, the newest first, at most `limit`; `listId` is the number of the list. */
-  shared: async (db: Db, accountId: number, limit: number): Promise<(ItemRow & { list: string; owner: string })[]> =>
+  shared: async (db: Db, accountId: number, limit: number): Promise<SharedRow[]> =>
     db
-      .select({ ...itemColumns, listId: lists.id, list: lists.name, owner: accounts.name })
+      .select({ ...itemColumns, listId: lists.id, list: lists.name, owner: accounts.name, putAwayAt: lists.putAwayAt })
       .from(members)
       .innerJoin(lists, and(eq(lists.id, members.listId), isNull(lists.removedAt)))
       .innerJoin(accounts, eq(accounts.id, lists.ownerId))

@@ -62,8 +62,8 @@ export function searchRules({ search }: Store) {
         before = part.at(-1)?.id
       }
       const shared = (await search.shared(db, accountId, MAX_READ)).filter(item => hasAll(words, item))
-      const theirs = shared.map(({ list: name, owner, ...item }) =>
-        asFound(item, { id: item.listId, name, owner, putAwayAt: null })
+      const theirs = shared.map(({ list: name, owner, putAwayAt, ...item }) =>
+        asFound(item, { id: item.listId, name, owner, putAwayAt })
       )
       const all = [...found, ...theirs]
       return { found: all.slice(0, MAX_FOUND), more: isCut || all.length > MAX_FOUND }
