@@ -55,6 +55,14 @@ forEachEngine('pictures of an item', engine => {
     assert.equal(hashOf(await readFile(join(folder, hash.slice(0, 2), hash))), hash)
   })
 
+  test('that were taken back are told as pictures in the history', async t => {
+    const { client, id } = await withItem(t, site.server)
+    await addPhoto(client, id, await photo())
+    for (const version of ['2', '3']) await client.post('/carrinho/anular', { version })
+    const history = visibleText((await client.get('/carrinho/historico')).text)
+    assert.equal(history.match(/Adicionou uma fotografia a «iogurte»/g)?.length, 3, history)
+  })
+
   test('are changes: numbered, told in the history, taken back and put back', async t => {
     const { client, id, page } = await withItem(t, site.server)
     await addPhoto(client, id, await photo())

@@ -123,8 +123,9 @@ function kindOf({ items, list, pair }: Detail): ChangeKind {
   if (pair) return 'move'
   if (items.every(({ after }) => after === null))
     return items.every(({ before }) => before?.doneAt) ? 'clear' : 'remove'
-  const isTick = items.every(({ after }) => after !== null && Object.keys(after).join() === 'doneAt')
-  return isTick ? 'tick' : 'edit'
+  const setsOnly = (field: keyof ItemContent) => items.every(({ after }) => Object.keys(after ?? {}).join() === field)
+  if (setsOnly('pictures')) return 'picture'
+  return setsOnly('doneAt') ? 'tick' : 'edit'
 }
 
 /** An item as `laranjas (2 kg)`: `2 kg de laranjas` would need the grammar of each language. */
@@ -143,8 +144,7 @@ function namesOf(changes: readonly ItemChange[], known: Known): string {
 }
 
 /** One item's fields, each with what it was and what it became. */
-function editInWords(change: ItemChange, known: Known): string {
-  const { t, lang, item } = known
+function editInWords(change: ItemChange, { t, lang, item }: Known): string {
   const { before, after } = change
   const all = { ...item(change.id), ...before }
   const parts: string[] = []
@@ -163,8 +163,7 @@ function editInWords(change: ItemChange, known: Known): string {
   if (after?.doneAt !== undefined && before?.doneAt !== after.doneAt) {
     parts.push(t(after.doneAt === null ? 'history.field.open' : 'history.field.done'))
   }
-  const name = before?.type ?? nameOf({ ...change, after: null }, { ...known, item: () => undefined })
-  return t('history.edited', { name: before?.type ?? item(change.id)?.type ?? name, what: parts.join('; ') })
+  return t('history.edited', { name: all.type ?? t('history.someItem'), what: parts.join('; ') })
 }
 
 const pickAmount = (content: Partial<ItemContent> | null) => ({
