@@ -139,6 +139,24 @@ forEachEngine('lists', engine => {
     assert.deepEqual(await on(client, id), ['Pão'])
   })
 
+  test('a list that is restored by a double click is named in the message', async t => {
+    const client = await signedIn(t, site.server)
+    const id = await make(client, 'Festa')
+    await press(client, `/listas/${id}/apagar-lista`)
+    for (let click = 0; click < 2; click++) await client.post(`/listas/${id}/recuperar`, { operation: 'restore' })
+    assert.match(visibleText((await client.get(`/listas/${id}/`)).text), /«Festa»/)
+  })
+
+  test('a list that is deleted by a double click leads to all lists, not to an error', async t => {
+    const client = await signedIn(t, site.server)
+    const id = await make(client, 'Festa')
+    for (let click = 0; click < 2; click++) {
+      const reply = await client.post(`/listas/${id}/apagar-lista`, { operation: 'delete' })
+      assert.equal(reply.headers.location, '/listas/')
+    }
+    assert.match(visibleText((await client.get('/listas/')).text), /«Festa»/)
+  })
+
   test('a form that is sent twice makes one list, and for something else it is refused', async t => {
     const client = await signedIn(t, site.server)
     await client.get('/listas/')
@@ -234,6 +252,20 @@ forEachEngine('lists', engine => {
     const ids = chosen(every.text).map((value = ''): [string, string] => ['id', value])
     assert.equal((await client.postRaw('/carrinho/mover', form(...ids, ['do', 'mover']))).status, 303)
     assert.deepEqual(await on(client, party), ['Leite', 'Pão', 'Sal'])
+  })
+
+  test('the items that were chosen to be moved are kept where the form had expired', async t => {
+    const client = await signedIn(t, site.server)
+    const party = await make(client, 'Festa')
+    for (const tipo of ['Leite', 'Pão']) await client.addItem({ tipo })
+    const ids = (await itemIds(client)).map((id): [string, string] => ['id', id])
+    const form = Object.entries({ csrf_token: 'old', to: String(party), do: 'mover' })
+    const expired = await client.postRaw('/carrinho/mover', [...form, ...ids])
+    assert.equal(expired.status, 403)
+    const [again = ''] = /<send-again.*<\/send-again>/s.exec(expired.text) ?? []
+    const fields = findTags(again, 'input').map(({ name = '', value = '' }): [string, string] => [name, value])
+    assert.equal((await client.postRaw('/carrinho/mover', fields)).status, 303)
+    assert.deepEqual(await on(client, party), ['Leite', 'Pão'])
   })
 
   test('a template fills a list, and adds up what is there already', async t => {

@@ -1,6 +1,6 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { badRequest, notFound } from '../../errors.ts'
-import { type RawForm, typed } from '../../fields.ts'
+import { type AnyForm, type RawForm, typed } from '../../fields.ts'
 import { pageKey, refuseForm } from '../../http/actions.ts'
 import { fieldsOf } from '../../http/forms.ts'
 import { languageOf, translateFor } from '../../http/language.ts'
@@ -10,9 +10,11 @@ import { newKey } from '../../keys.ts'
 import { suffices } from '../../lists/access.ts'
 import { findNamed, listIdOf, parseIds } from '../../lists/ids.ts'
 import type { Carts } from '../../lists/items.ts'
-import { listButtons, parseListRef } from '../../lists/list-schema.ts'
+import { parseListRef } from '../../lists/list-schema.ts'
 import type { Lists } from '../../lists/lists.ts'
 import { amountBeside } from '../../lists/quantity.ts'
+
+const moveForm: AnyForm = { fields: {}, hidden: ['operation', 'to', 'do'], repeated: ['id'] }
 
 interface Chosen {
   ids: readonly number[]
@@ -50,17 +52,17 @@ export function movePage(pages: FastifyInstance, { lists, carts }: { lists: List
 
   pages.get<{ Querystring: RawForm }>('/mover', { config: { needs: 'writer' } }, (request, reply) => {
     const ids = parseIds(request.query.artigo) ?? []
-    return respond(request, reply, { page: () => show(request, reply, { ids, to: '' }, nothingWrong) })
+    return show(request, reply, { ids, to: '' }, nothingWrong)
   })
 
-  pages.post('/mover', { config: { form: listButtons, page: `${pages.prefix}/` } }, async (request, reply) => {
+  pages.post('/mover', { config: { form: moveForm, page: `${pages.prefix}/` } }, async (request, reply) => {
     const { db, list } = request
     const fields = fieldsOf(request)
     const ids = parseIds(fields.id)
     const act = typed(fields, 'do')
     if (ids && (act === 'todos' || act === 'nenhum')) {
       const chosen = { ids: [], to: typed(fields, 'to'), isAll: act === 'todos' }
-      return respond(request, reply, { page: () => show(request, reply, chosen, nothingWrong) })
+      return show(request, reply, chosen, nothingWrong)
     }
     if (!ids || (act !== 'mover' && act !== 'copiar')) throw badRequest()
     const to = parseListRef(fields.to)
@@ -86,7 +88,7 @@ export function movePage(pages: FastifyInstance, { lists, carts }: { lists: List
     const count = 'items' in result ? result.items.length : ids.length - result.missing.length
     if (count === 0) return respondNothing(result.status)
     const all = await lists.all(db, list.actorId)
-    const there = all.find(one => listIdOf(one) === to || one.id === to)
+    const there = findNamed(all, to)
     const name = there ? nameOfList(request, there) : t('list.title')
     return respond(request, reply, {
       goTo: `${list.base}/`,

@@ -11,53 +11,50 @@ import { suffices } from '../../lists/access.ts'
 import { findNamed, listIdOf } from '../../lists/ids.ts'
 import { listButtons, listForm } from '../../lists/list-schema.ts'
 import type { CountedListInfo, Lists } from '../../lists/lists.ts'
-import type { DbSession } from '../../store/db-session.ts'
 
 const ALL_LISTS = '/listas/'
 
 type Result = Awaited<ReturnType<Lists['remove' | 'restore' | 'rename']>>
 
-/** Answers a button that changed a list as a whole. */
-function respondChanged(
-  request: FastifyRequest,
+/** Answers a button that changed a list as a whole. `page` is the list's page to go on to; without it, that of all lists. */
+async function respondChanged(
+  lists: Lists,
   reply: FastifyReply,
   result: Result,
-  { base, goTo, key, name }: { base: string; goTo: string; key: MessageKey; name: string }
+  { key, page }: { key: MessageKey; page?: string }
 ) {
+  const { request } = reply
   if (!('listId' in result)) {
     const isAboutAll = result.status === 'tooOld' || result.status === 'tooManyLists'
     return refuseButton(request, reply, result.status, {
-      goTo: isAboutAll ? ALL_LISTS : `${base}/opcoes`,
+      goTo: isAboutAll ? ALL_LISTS : `${request.list.base}/opcoes`,
       ...(result.status === 'tooOld' && { key: 'lists.tooOld' })
     })
   }
+  // The list as the change left it, so that a form that is sent twice gets the same answer twice.
+  const list = await lists.after(request.db, request.list, result)
+  if (!list) throw notFound()
   return respond(request, reply, {
-    goTo,
-    flash: { kind: 'success', key, params: { name } },
+    goTo: page === undefined ? ALL_LISTS : baseOf(listIdOf(list)) + page,
+    flash: { kind: 'success', key, params: { name: nameOfList(request, list) } },
     json: { status: result.status, id: result.listId, version: result.version }
   })
 }
 
-/** What can be done with a list as a whole. */
+/** The options of a list: rename it, use it as a template, archive it, delete it. */
 export function listOptionsPage(pages: FastifyInstance, { lists }: { lists: Lists }): void {
-  const page = `${pages.prefix}/`
-
-  /** The list of the request, and all others. @throws AppError not_found */
-  const read = async ({ db, list: asked }: FastifyRequest) => {
-    const all = await lists.all(db, asked.actorId)
-    const info = findNamed(all, asked.id)
-    if (!info) throw notFound()
-    // The first list has a number, too, but its own pages are those at /carrinho.
-    const id = listIdOf(info)
-    return { info, list: { ...asked, id, base: baseOf(id) }, others: all.filter(one => one !== info) }
-  }
-  type Read = Awaited<ReturnType<typeof read>>
+  const config = { form: listButtons, page: `${pages.prefix}/`, needs: 'owner' } as const
 
   const show = async (request: FastifyRequest, reply: FastifyReply, raw: RawForm | undefined, wrong: Wrong) => {
-    const { info, list, others } = await read(request)
+    const all = await lists.all(request.db, request.list.actorId)
+    const info = findNamed(all, request.list.id)
+    if (!info) throw notFound()
+    const others = all.filter(one => one !== info)
+    // The first list has a number, too, but its own pages are those at /carrinho.
+    const ref = listIdOf(info)
     const choice = (one: CountedListInfo) => ({ ref: listIdOf(one), name: nameOfList(request, one) })
     return reply.page('list-options', {
-      list: { ...info, base: list.base, ref: list.id, shownName: nameOfList(request, info) },
+      list: { ...info, base: baseOf(ref), ref, shownName: nameOfList(request, info) },
       targets: others
         .filter(one => !one.isTemplate && one.putAwayAt === null && suffices(one.role, 'writer'))
         .map(choice),
@@ -69,13 +66,10 @@ export function listOptionsPage(pages: FastifyInstance, { lists }: { lists: List
     })
   }
 
-  pages.get('/opcoes', (request, reply) =>
-    respond(request, reply, { page: () => show(request, reply, undefined, nothingWrong) })
-  )
+  pages.get('/opcoes', (request, reply) => show(request, reply, undefined, nothingWrong))
 
-  pages.post('/nome', { compress: false, config: { form: listForm, page, needs: 'owner' } }, async (request, reply) => {
+  pages.post('/nome', { compress: false, config: { ...config, form: listForm } }, async (request, reply) => {
     const fields = fieldsOf(request)
-    const { list } = await read(request)
     const checked = listForm.check(fields)
     if (!checked.ok) {
       return respond(request, reply, {
@@ -86,55 +80,30 @@ export function listOptionsPage(pages: FastifyInstance, { lists }: { lists: List
       })
     }
     const { name } = checked.value
-    const result = await lists.rename(request.db, list, name, pageKey(fields, 'rename', name))
-    const { base } = list
-    return respondChanged(request, reply, result, { base, goTo: `${base}/`, key: 'flash.listRenamed', name })
+    const result = await lists.rename(request.db, request.list, name, pageKey(fields, 'rename', name))
+    return respondChanged(lists, reply, result, { key: 'flash.listRenamed', page: '/' })
   })
 
-  const button = (
-    path: string,
-    press: (db: DbSession, found: Read, fields: RawForm) => Promise<Result>,
-    after: (base: string, fields: RawForm) => { goTo: string; key: MessageKey }
-  ) =>
-    pages.post(
-      path,
-      { compress: false, config: { form: listButtons, page, needs: 'owner' } },
-      async (request, reply) => {
-        const fields = fieldsOf(request)
-        const found = await read(request)
-        const { base } = found.list
-        const result = await press(request.db, found, fields)
-        const name = nameOfList(request, found.info)
-        return respondChanged(request, reply, result, { base, name, ...after(base, fields) })
-      }
-    )
+  pages.post('/modelo', { compress: false, config }, async (request, reply) => {
+    const { db, list } = request
+    const fields = fieldsOf(request)
+    const isTemplate = typed(fields, 'template') === '1'
+    const result = await lists.setTemplate(db, list, isTemplate, pageKey(fields, 'template', String(isTemplate)))
+    const key = isTemplate ? 'flash.isTemplate' : 'flash.isNoTemplate'
+    return respondChanged(lists, reply, result, { key, page: '/opcoes' })
+  })
 
-  button(
-    '/modelo',
-    (db, { list }, fields) => {
-      const isTemplate = typed(fields, 'template') === '1'
-      return lists.setTemplate(db, list, isTemplate, pageKey(fields, 'template', String(isTemplate)))
-    },
-    (base, fields) => ({
-      goTo: `${base}/opcoes`,
-      key: typed(fields, 'template') === '1' ? 'flash.isTemplate' : 'flash.isNoTemplate'
+  for (const [path, rule, kind, answer] of [
+    ['/guardar', 'putAway', 'away', { key: 'flash.listAway' }],
+    ['/repor', 'takeBack', 'back', { key: 'flash.listBack', page: '/' }],
+    ['/apagar-lista', 'remove', 'drop', { key: 'flash.listRemoved' }]
+  ] as const) {
+    pages.post(path, { compress: false, config }, async (request, reply) => {
+      const { db, list } = request
+      const result = await lists[rule](db, list, pageKey(fieldsOf(request), kind, list.id))
+      return respondChanged(lists, reply, result, answer)
     })
-  )
-  button(
-    '/guardar',
-    (db, { list, info }, fields) => lists.putAway(db, list, pageKey(fields, 'away', info.id)),
-    () => ({ goTo: ALL_LISTS, key: 'flash.listAway' })
-  )
-  button(
-    '/repor',
-    (db, { list, info }, fields) => lists.takeBack(db, list, pageKey(fields, 'back', info.id)),
-    base => ({ goTo: `${base}/`, key: 'flash.listBack' })
-  )
-  button(
-    '/apagar-lista',
-    (db, { list, info }, fields) => lists.remove(db, list, pageKey(fields, 'drop', info.id)),
-    () => ({ goTo: ALL_LISTS, key: 'flash.listRemoved' })
-  )
+  }
 }
 
 /** Restores a removed list, which has no other page. The first list is never removed. */
@@ -142,11 +111,7 @@ export function listRestoring(pages: FastifyInstance, { lists }: { lists: Lists 
   const options = { compress: false, config: { form: listButtons, page: ALL_LISTS, needs: 'owner' } } as const
   pages.post('/listas/:list/recuperar', options, async (request, reply) => {
     const { db, list } = request
-    const removed = await lists.recentlyRemoved(db, list.ownerId)
     const result = await lists.restore(db, list, pageKey(fieldsOf(request), 'restore', list.id))
-    const found = removed.find(({ id }) => id === list.id)
-    const name = found ? nameOfList(request, found) : ''
-    const { base } = list
-    return respondChanged(request, reply, result, { base, goTo: `${base}/`, key: 'flash.listRestored', name })
+    return respondChanged(lists, reply, result, { key: 'flash.listRestored', page: '/' })
   })
 }
