@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { MAX_SHOPS } from '../../src/lists/shops/learning.ts'
 import { type Client, eventually, findTags, forEachEngine, sharedSite, signedIn, visibleText } from '../helper.ts'
 
 const shopsOf = async (client: Client) => ((await client.getJson('/lojas')).json() as { shops: string[] }).shops
@@ -28,6 +29,25 @@ forEachEngine('the page of shops', engine => {
     assert.equal(answer.status, 303, visibleText(answer.text))
     return { action, fields, location: answer.headers.location ?? '' }
   }
+
+  test('says why no further shop gets an order', async t => {
+    const client = await signedIn(t, site.server)
+    const [account] = await site.database.query(
+      `select id_cliente from clientes where email = '${client.account.email}'`
+    )
+    const shops = ['', ...Array.from({ length: MAX_SHOPS }, (_, n) => `loja ${n}`)]
+    const rows = shops.map(shop => `(${account?.id_cliente}, '${shop}', '${shop}', '[]', 1, '[]', 1, 1)`)
+    await site.database.query(
+      `insert into shop_orders (account_id, shop, name, ordered, by_hand, trips, learns, version) values ${rows.join()}`
+    )
+    await client.addItem({ tipo: 'Pão', local: 'Lidl' })
+    const move = { shop: 'Lidl', name: 'Pão', end: '1' }
+    const refused = await client.postJson('/lojas/mover', move)
+    assert.equal(refused.status, 409)
+    const { headers, text } = await client.post('/lojas/mover', move)
+    const page = headers.location ? (await client.get(headers.location)).text : text
+    assert.ok(visibleText(page).includes((refused.json() as { message: string }).message))
+  })
 
   test('moves shops up and down without scripts, and says where they are', async t => {
     const client = await signedIn(t, site.server)

@@ -1,7 +1,7 @@
-import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
+import type { FastifyInstance } from 'fastify'
 import { badRequest, notFound } from '../../errors.ts'
 import type { RawForm } from '../../fields.ts'
-import { refuseForm } from '../../http/actions.ts'
+import { refuseButton } from '../../http/actions.ts'
 import { fieldsOf } from '../../http/forms.ts'
 import { translateFor } from '../../http/language.ts'
 import { getAccount } from '../../http/members.ts'
@@ -25,33 +25,22 @@ const asRows = (names: readonly string[]) =>
 
 /** In which order an account goes to shops, and through each of them. */
 export function shopsPage(app: FastifyInstance, { shops }: { shops: Shops }): void {
-  const showAll = async (request: FastifyRequest, reply: FastifyReply) => {
-    const { shops: names, learns } = await shops.all(request.db, getAccount(request).id)
-    return reply.page('shops', { shop: '', rows: asRows(names), learns })
-  }
-
-  const showOne = async (request: FastifyRequest, reply: FastifyReply, shop: string) => {
-    const found = await shops.one(request.db, getAccount(request).id, shop)
+  app.get<{ Querystring: RawForm }>(PAGE, async (request, reply) => {
+    const { id } = getAccount(request)
+    if (request.query.loja === undefined) {
+      const { shops: names, learns } = await shops.all(request.db, id)
+      return respond(request, reply, {
+        json: () => ({ shops: names, learns }),
+        page: () => reply.page('shops', { shop: '', rows: asRows(names), learns })
+      })
+    }
+    const asked = parseShop(request.query.loja)
+    const found = asked === undefined ? undefined : await shops.one(request.db, id, asked)
     if (!found) throw notFound()
-    return reply.page('shops', { shop: found.shop, rows: asRows(found.names), learns: true })
-  }
-
-  app.get<{ Querystring: RawForm }>(PAGE, (request, reply) => {
-    const { loja } = request.query
-    const shop = parseShop(loja)
-    if (loja !== undefined && shop === undefined) throw notFound()
+    const { shop, names } = found
     return respond(request, reply, {
-      page: () => (shop === undefined ? showAll(request, reply) : showOne(request, reply, shop)),
-      json: async () => {
-        const { id } = getAccount(request)
-        if (shop === undefined) {
-          const { shops: names, learns } = await shops.all(request.db, id)
-          return { shops: names, learns }
-        }
-        const found = await shops.one(request.db, id, shop)
-        if (!found) throw notFound()
-        return { shop: found.shop, names: found.names }
-      }
+      json: () => ({ shop, names }),
+      page: () => reply.page('shops', { shop, rows: asRows(names) })
     })
   })
 
@@ -65,9 +54,7 @@ export function shopsPage(app: FastifyInstance, { shops }: { shops: Shops }): vo
         ? await shops.moveShop(request.db, id, name, target)
         : await shops.moveName(request.db, id, shop, name, target)
     if (order === 'notThere') throw notFound()
-    if (order === 'tooManyShops') {
-      return refuseForm(request, reply, order, { page: () => showOne(request, reply, shop) })
-    }
+    if (order === 'tooManyShops') return refuseButton(request, reply, order, { goTo: pageOf(shop) })
     const place = order.findIndex(other => fold(other) === fold(name))
     return respond(request, reply, {
       // The page opens where the name is now.
