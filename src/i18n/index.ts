@@ -171,12 +171,6 @@ const units = [
   ['second', 1]
 ] as const
 
-const listFormats = {
-  pt: new Intl.ListFormat(locales.pt),
-  en: new Intl.ListFormat(locales.en),
-  es: new Intl.ListFormat(locales.es)
-}
-
 /** The two largest units that are not zero, rounded up so that a person told to wait does not come too early. */
 export function formatDuration(language: Language, seconds: number): string {
   let left = Math.max(1, Math.ceil(seconds))
@@ -188,19 +182,7 @@ export function formatDuration(language: Language, seconds: number): string {
   for (const [unit, size] of units) {
     const count = Math.floor(left / size)
     left -= count * size
-    if (count > 0) parts.push(formatUnit(language, unit, count))
+    if (count > 0) parts.push(count.toLocaleString(locales[language], { style: 'unit', unit, unitDisplay: 'long' }))
   }
-  return listFormats[language].format(parts)
-}
-
-const unitFormats = new Map<string, Intl.NumberFormat>()
-
-function formatUnit(language: Language, unit: string, count: number): string {
-  const key = `${language} ${unit}`
-  let format = unitFormats.get(key)
-  if (format === undefined) {
-    format = new Intl.NumberFormat(locales[language], { style: 'unit', unit, unitDisplay: 'long' })
-    unitFormats.set(key, format)
-  }
-  return format.format(count)
+  return new Intl.ListFormat(locales[language]).format(parts)
 }

@@ -145,12 +145,12 @@ forEachEngine('remembered names', engine => {
     await suggestions.settled()
     await remember(account, 'Antigo', now - 300 * DAY_MS)
     await remember(account, 'Novo', now + DAY_MS)
-    assert.equal(await suggestions.trim(store.begin(), account, 20), 12)
+    assert.equal(await store.remembered.trim(store.begin(), account, 20), 12)
     const left = await names(account, '', 100)
     assert.equal(left.length, 20)
     assert.equal(left[0], 'Novo')
     assert.ok(!left.includes('Antigo'))
-    assert.equal(await suggestions.trim(store.begin(), account, 20), 0)
+    assert.equal(await store.remembered.trim(store.begin(), account, 20), 0)
   })
 
   test('that two servers remember for the first time at once count both times', async () => {

@@ -22,7 +22,7 @@ const SILENT_MS = 350
 const ASK_PEERS_AFTER_MS = 500
 const ASK_PEERS_EVERY_MS = 500
 
-export interface DatabaseChange {
+interface DatabaseChange {
   reachable: boolean
   failure?: string
   reason?: string

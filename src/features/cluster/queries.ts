@@ -5,8 +5,6 @@ import { servers } from '../../store/tables.ts'
 /** Times are milliseconds since 1970. */
 export type ServerRow = typeof servers.$inferSelect
 
-export type ServerStore = typeof serverStore
-
 /** `servers`: who serves on this database. */
 export const serverStore = {
   /** Keeps a server's row fresh. @throws an error with verdict `duplicate` when another try of the same made it */

@@ -8,6 +8,7 @@ import { refusal } from '../../http/refusals.ts'
 import { GUEST } from '../../lists/access.ts'
 import type { ItemContent } from '../../lists/change-detail.ts'
 import type { History, HistoryEntry } from '../../lists/history.ts'
+import { parseVersion } from '../../lists/ids.ts'
 import type { Carts } from '../../lists/items.ts'
 import { hashesIn } from '../../lists/pictures/hashes.ts'
 import { ONE } from '../../lists/quantity.ts'
@@ -126,9 +127,9 @@ export function historyApi(api: FastifyInstance, { history, carts }: { history: 
       }
     },
     async (request, reply) => {
-      const { version } = request.params as Static<typeof changeParams>
-      if (!/^[1-9]\d{0,14}$/.test(version)) throw new Problem('not_found')
-      const outcome = await history.undo(request.db, request.list, Number(version), keyOf(request))
+      const version = parseVersion((request.params as Static<typeof changeParams>).version)
+      if (!version) throw new Problem('not_found')
+      const outcome = await history.undo(request.db, request.list, version, keyOf(request))
       if (!('listId' in outcome)) throw refusal(outcome.status)
       return replayed(reply, outcome.status).send(asChange(outcome))
     }

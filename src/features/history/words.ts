@@ -1,7 +1,7 @@
 import type { Language, MessageKey, Params, Translate } from '../../i18n/index.ts'
 import { type Detail, type ItemChange, type ItemContent, isTouched } from '../../lists/change-detail.ts'
 import type { HistoryEntry } from '../../lists/history.ts'
-import { amountBeside, formatAmount } from '../../lists/quantity.ts'
+import { amountBeside, formatAmount, ONE } from '../../lists/quantity.ts'
 import type { ChangeKind } from '../../store/tables.ts'
 import { isolated } from '../../text.ts'
 
@@ -132,7 +132,7 @@ function kindOf({ items, list, pair }: Detail): ChangeKind {
 function nameOf({ id, before, after }: ItemChange, { t, lang, item }: Known): string {
   const known = { ...item(id), ...before, ...after }
   if (known.type === undefined) return t('history.someItem')
-  const { type, thousandths = 1000, unit = '' } = known
+  const { type, thousandths = ONE, unit = '' } = known
   const amount = before && after ? '' : amountBeside(thousandths, unit, lang)
   return amount ? `${isolated(type)} (${isolated(amount)})` : isolated(type)
 }
@@ -148,7 +148,7 @@ function editInWords(change: ItemChange, { t, lang, item }: Known): string {
   const { before, after } = change
   const all = { ...item(change.id), ...before }
   const parts: string[] = []
-  const was = { thousandths: all.thousandths ?? 1000, unit: all.unit ?? '' }
+  const was = { thousandths: all.thousandths ?? ONE, unit: all.unit ?? '' }
   const became = { ...was, ...pickAmount(after) }
   if (was.thousandths !== became.thousandths || was.unit !== became.unit) {
     const amount = (it: typeof was) => formatAmount(it.thousandths, it.unit, lang)

@@ -10,7 +10,7 @@ import type { ItemChange } from '../../lists/change-detail.ts'
 import type { History } from '../../lists/history.ts'
 import { parseId, parseVersion } from '../../lists/ids.ts'
 import type { Carts, Item } from '../../lists/items.ts'
-import { formatAmount } from '../../lists/quantity.ts'
+import { formatAmount, ONE } from '../../lists/quantity.ts'
 import { saveTicks, saveTicksToo } from './checkboxes.ts'
 import { backTo } from './filter.ts'
 import { respondRemoved } from './removed-items.ts'
@@ -183,7 +183,7 @@ async function stateAfter(
   if (after === null) return { key: 'list.js.removed', params: { type: before?.type ?? '' } }
   const item = before === null ? after : await find(id)
   if (!item) return undefined
-  const { type = '', thousandths = 1000, unit = '', doneAt = null } = item
+  const { type = '', thousandths = ONE, unit = '', doneAt = null } = item
   if (before === null || 'doneAt' in after)
     return { key: doneAt === null ? 'list.js.unticked' : 'list.js.ticked', params: { type } }
   return 'thousandths' in after

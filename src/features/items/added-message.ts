@@ -72,9 +72,10 @@ function ofAgain(again: readonly Again[], changed: readonly Added[], language: L
 
 /** The shops that items got which had none. */
 function gotShops(changed: readonly Added[]): Said[] {
-  const [shop, ...others] = changed.filter(gotShop).map(({ after }) => after?.shop ?? '')
+  const shops = changed.filter(gotShop).map(({ after }) => after?.shop ?? '')
+  const [shop] = shops
   if (shop === undefined) return []
-  return [changed.length === 1 ? { key: 'flash.gotShop', params: { shop } } : manyGotShop([shop, ...others])]
+  return [changed.length === 1 ? { key: 'flash.gotShop', params: { shop } } : manyGotShop(shops)]
 }
 
 const manyGotShop = (shops: readonly string[]): Said => ({

@@ -43,40 +43,24 @@ export function addedInWords(result: Result, how: Omit<HowAdded, 'others'>, lang
 export function tellAdded(request: FastifyRequest, json: ListJson, result: Result, how: HowAdded) {
   const { base } = request.list
   const language = languageOf(request)
-  const t = translateFor(request)
   const message = addedInWords(result, how, language)
   const { added, settled } = settle(result, how)
-  const ids = idsIn(added)
-  if (result.status === 'already') {
-    const flash: Flash = { kind: 'success', ...message }
-    return {
-      flash,
-      status: 200,
-      json: {
-        status: 'already',
-        message: textOf(t, message),
-        version: result.version,
-        ids,
-        ...json.answeredBy(request)
-      }
-    }
-  }
-  const action = offerFor({ base, language }, added, settled, how)
-  const isDone = 'version' in result
+  const isNew = result.status === 'done'
+  const action = result.status !== 'already' && offerFor({ base, language }, added, settled, how)
   const flash: Flash = {
-    kind: isDone ? 'success' : 'info',
+    kind: result.status === 'again' ? 'info' : 'success',
     ...message,
-    ...(isDone && { undo: { path: `${base}/anular`, version: result.version } }),
+    ...(isNew && { undo: { path: `${base}/anular`, version: result.version } }),
     ...(action && { action })
   }
   return {
     flash,
-    status: isDone ? 201 : 200,
+    status: isNew ? 201 : 200,
     json: {
-      status: isDone ? 'added' : 'again',
-      message: textOf(t, message),
-      ...(isDone && { version: result.version }),
-      ids,
+      status: isNew ? 'added' : result.status,
+      message: textOf(translateFor(request), message),
+      ...('version' in result && { version: result.version }),
+      ids: idsIn(added),
       ...json.answeredBy(request)
     }
   }

@@ -15,9 +15,9 @@ const MERGE =
   'Whether what is on the list already, by name, unit and shop (or without one), becomes more instead, and to buy again if it was ticked off.'
 
 /** The most items that one request may name. */
-export const MAX_NAMED = 500
+const MAX_NAMED = 500
 /** The most that one request may add. */
-export const MAX_ADDED = 200
+const MAX_ADDED = 200
 
 const named = { minLength: 1, maxLength: itemIdRules.maxLength, pattern: '^[A-Za-z0-9_-]+$' }
 const itemId = Type.String({ ...named, description: 'The id of an item.' })
@@ -30,12 +30,12 @@ const itemIds = Type.Array(itemId, {
 })
 const strict = { additionalProperties: false } as const
 
-export const itemToAddSchema = Type.Object(
+const itemToAddSchema = Type.Object(
   { ...newItemSchema.properties, merge: Type.Optional(Type.Boolean({ description: MERGE })) },
   { $id: 'ItemToAdd', ...strict, description: 'An item to add.', examples: [{ ...EXAMPLE, merge: true }] }
 )
 
-export const itemsToAddSchema = Type.Object(
+const itemsToAddSchema = Type.Object(
   {
     items: Type.Array(Type.Unsafe<NewItemBody>(ref('NewItem')), {
       minItems: 1,
@@ -88,7 +88,7 @@ const additionsSchema = Type.Object(
   }
 )
 
-export const moveSchema = Type.Object(
+const moveSchema = Type.Object(
   { items: itemIds, to: listId('The id of the list that they go to, or `first`.') },
   {
     $id: 'Move',
@@ -98,7 +98,7 @@ export const moveSchema = Type.Object(
   }
 )
 
-export const copySchema = Type.Object(
+const copySchema = Type.Object(
   {
     items: itemIds,
     to: listId('The id of the list that gets the same, or `first`.'),
@@ -112,7 +112,7 @@ export const copySchema = Type.Object(
   }
 )
 
-export const fillingSchema = Type.Object(
+const fillingSchema = Type.Object(
   {
     from: listId('The id of the list whose items are put on this one, such as a template; or `first`.'),
     merge: Type.Optional(Type.Boolean({ description: `${MERGE} Without it: yes.` }))
@@ -120,7 +120,7 @@ export const fillingSchema = Type.Object(
   { $id: 'Filling', ...strict, description: 'What to fill a list with.', examples: [{ from: '9' }] }
 )
 
-export const clearingSchema = Type.Object(
+const clearingSchema = Type.Object(
   {
     items: Type.Array(
       Type.Object(
@@ -144,7 +144,7 @@ const change = {
     description: 'The number of the change, by which it can be undone; the list’s version by then.'
   })
 }
-export const changeSchema = Type.Object(change, {
+const changeSchema = Type.Object(change, {
   $id: 'Change',
   description: 'What a write came to.',
   examples: [{ list: '7', version: 13 }]

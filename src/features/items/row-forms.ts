@@ -26,7 +26,7 @@ export const isOfPage = ({ boxes, seen }: RawForm): boolean => boxes !== undefin
 export const rowKey = (fields: RawForm, ...what: (string | number)[]): string | undefined =>
   isOfPage(fields) ? pageKey(fields, ...what) : typed(fields, 'operation') || undefined
 
-export interface SeenItem {
+interface SeenItem {
   id: number
   version: number
 }

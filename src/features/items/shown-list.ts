@@ -9,7 +9,7 @@ export const SHOWN_ROWS = 500
 const SHOWN_TICKED = 200
 
 /** What a page shows of an item. */
-export interface ShownItem {
+interface ShownItem {
   id: number
   /** The id of its row. An item that may be bought in several shops has a row in each. */
   row: string
@@ -32,7 +32,7 @@ export interface ShownRow {
   item: Item
 }
 
-export interface ShownList {
+interface ShownList {
   /** Where something is still to be bought, also what this page leaves out. */
   shops: string[]
   groups: { shop: string; rows: ShownRow[] }[]

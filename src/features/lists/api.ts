@@ -1,5 +1,6 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { Static } from 'typebox'
+import type { FieldError } from '../../field-error.ts'
 import { answers, answersUnlessKnown, OF_WRITES, ref } from '../../http/api/answers.ts'
 import { getCaller } from '../../http/api/bearer.ts'
 import { asChange, listParams } from '../../http/api/items.ts'
@@ -19,14 +20,14 @@ import {
 import { API } from '../../http/api/scope.ts'
 import { type Reason, refusal } from '../../http/refusals.ts'
 import type { Done } from '../../lists/items.ts'
+import { listForm } from '../../lists/list-schema.ts'
 import type { CountedListInfo, Lists } from '../../lists/lists.ts'
-import { hasControl, isVisible, withoutUnseen } from '../../text.ts'
 import { type listChangesSchema, listSchemas, type newListSchema } from './api-schema.ts'
 
 function checkName(given: string): string {
-  const error = hasControl(given) ? 'field.controlCharacters' : isVisible(given) ? undefined : 'field.required'
-  if (error) throw invalid({ field: 'name', in: 'body', error: { key: error } })
-  return withoutUnseen(given).trim()
+  const checked = listForm.check({ name: given })
+  if (!checked.ok) throw invalid({ field: 'name', in: 'body', error: checked.errors.name as FieldError })
+  return checked.value.name
 }
 
 export function listsApi(api: FastifyInstance, { lists }: { lists: Lists }): void {

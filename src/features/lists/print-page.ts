@@ -24,21 +24,18 @@ export function printPage(pages: FastifyInstance, { carts }: { carts: Carts }): 
   pages.get('/imprimir', async (request, reply) => {
     const { base, name, groups } = await read(request)
     const lang = languageOf(request)
-    return respond(request, reply, {
-      page: () =>
-        reply.page('print', {
-          base,
-          name,
-          madeAt: Date.now(),
-          groups: groups.map(({ shop, items }) => ({
-            shop,
-            items: items.map(({ type, thousandths, unit, note }) => ({
-              type,
-              note,
-              amount: amountBeside(thousandths, unit, lang)
-            }))
-          }))
-        })
+    return reply.page('print', {
+      base,
+      name,
+      madeAt: Date.now(),
+      groups: groups.map(({ shop, items }) => ({
+        shop,
+        items: items.map(({ type, thousandths, unit, note }) => ({
+          type,
+          note,
+          amount: amountBeside(thousandths, unit, lang)
+        }))
+      }))
     })
   })
 

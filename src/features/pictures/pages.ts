@@ -73,9 +73,7 @@ export async function picturesPage(pages: FastifyInstance, { carts, pictures, ro
 
   pages.get<{ Querystring: RawForm }>('/artigo/:item/fotografias', async (request, reply) => {
     const item = await find(request)
-    return respond(request, reply, {
-      page: () => show(reply, item, nothingWrong, request.query[NOT_KEPT] !== undefined)
-    })
+    return show(reply, item, nothingWrong, request.query[NOT_KEPT] !== undefined)
   })
 
   pages.post(
@@ -113,13 +111,9 @@ export async function picturesPage(pages: FastifyInstance, { carts, pictures, ro
     })
   }
 
-  const refuseField = (request: FastifyRequest, reply: FastifyReply, item: Item) => ({
-    field: FIELD,
-    page: (wrong: Wrong) => show(reply, item, wrong),
-    /** What was sent is no picture that can be kept. */
-    with: (status: number, error: string, wrong: FieldError) =>
-      respond(request, reply, { status, error, errors: { [FIELD]: wrong }, page: shown => show(reply, item, shown) })
-  })
+  /** Shows the page again, with the reason why the file was not kept. */
+  const refuseFile = (reply: FastifyReply, item: Item, status: number, error: string, why: FieldError) =>
+    respond(reply.request, reply, { status, error, errors: { [FIELD]: why }, page: wrong => show(reply, item, wrong) })
 
   await pages.register(async senders => {
     uploads(senders, room)
@@ -130,27 +124,29 @@ export async function picturesPage(pages: FastifyInstance, { carts, pictures, ro
     senders.post('/artigo/:item/fotografias', { ...options, errorHandler: refuseTooLarge }, async (request, reply) => {
       const { db, list } = request
       const item = await find(request)
-      const refused = refuseField(request, reply, item)
       const fields = fieldsOf(request)
       const sent = fields[FIELD]
       const upload: Upload = isUpload(sent) ? sent : {}
-      if (upload.refused === 'busy') return refused.with(503, 'pictures_busy', { key: 'picture.busy' })
-      if (!upload.bytes || upload.bytes.length === 0) return refused.with(400, 'invalid', { key: 'picture.none' })
+      if (upload.refused === 'busy') return refuseFile(reply, item, 503, 'pictures_busy', { key: 'picture.busy' })
+      if (!upload.bytes || upload.bytes.length === 0)
+        return refuseFile(reply, item, 400, 'invalid', { key: 'picture.none' })
       let result: Awaited<ReturnType<Pictures['add']>>
       try {
         result = await pictures.add(db, list, item.id, upload.bytes, pageKey(fields, 'picture', item.id))
       } catch (error) {
         if (!(error instanceof FilesError)) throw error
         reply.header('retry-after', 5)
-        return refused.with(503, `pictures_${error.problem}`, { key: problemText(error.problem) })
+        return refuseFile(reply, item, 503, `pictures_${error.problem}`, { key: problemText(error.problem) })
       }
       if (result.status === 'notTaken') {
-        return refused.with(400, 'invalid', { key: `picture.${result.why === 'empty' ? 'none' : result.why}` })
+        return refuseFile(reply, item, 400, 'invalid', {
+          key: `picture.${result.why === 'empty' ? 'none' : result.why}`
+        })
       }
       if (!('listId' in result)) {
-        const { field, page } = refused
         return refuseForm(request, reply, result.status, {
-          ...{ field, page },
+          field: FIELD,
+          page: wrong => show(reply, item, wrong),
           ...(result.status === 'reused' && { key: 'picture.reused' })
         })
       }
@@ -171,8 +167,8 @@ export async function picturesPage(pages: FastifyInstance, { carts, pictures, ro
     if (request.outage) throw request.outage
     // The door opens for forms that were read.
     request.list = await findList(request)
-    const refused = refuseField(request, reply, await find(request))
-    return refused.with(413, error.code, { key: 'picture.tooLarge', params: { max: MAX_SENT_MB } })
+    const item = await find(request)
+    return refuseFile(reply, item, 413, error.code, { key: 'picture.tooLarge', params: { max: MAX_SENT_MB } })
   }
 }
 

@@ -27,7 +27,7 @@ export const pictures: Texts<typeof pt> = {
   'picture.pixels': 'La foto tiene más de 50 millones de píxeles. Elige una más pequeña.',
   'picture.tooMany': 'Este artículo ya tiene {max} fotos, que es el máximo. Borra una para añadir otra.',
   'picture.accountFull':
-    'Tu cuenta ya tiene 500 fotos, que es el máximo. Las que borraste cuentan todavía durante un mes, para poder deshacerlo.',
+    'Tu cuenta ya tiene {max} fotos, que es el máximo. Las que borraste cuentan todavía durante un mes, para poder deshacerlo.',
   'picture.busy': 'Están llegando muchas fotos a la vez. Espera unos segundos y envíala otra vez.',
   'picture.reused': 'Este formulario ya se había enviado con otra foto. Envíalo otra vez para añadir también esta.',
   'picture.js.shrinking': 'Preparando la foto…',

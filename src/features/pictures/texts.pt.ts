@@ -24,7 +24,7 @@ export const pictures = {
   'picture.pixels': 'A fotografia tem mais de 50 milhões de píxeis. Escolha uma mais pequena.',
   'picture.tooMany': 'Este artigo já tem {max} fotografias, que é o máximo. Apague uma para adicionar outra.',
   'picture.accountFull':
-    'A sua conta já tem 500 fotografias, que é o máximo. As que apagou contam ainda durante um mês, para se poder anular.',
+    'A sua conta já tem {max} fotografias, que é o máximo. As que apagou contam ainda durante um mês, para se poder anular.',
   'picture.busy': 'Há muitas fotografias a chegar ao mesmo tempo. Espere uns segundos e envie outra vez.',
   'picture.reused':
     'Este formulário já tinha sido enviado com outra fotografia. Envie outra vez para adicionar também esta.',

@@ -5,7 +5,7 @@ import { baseOf, nameOfList } from '../../http/list-door.ts'
 import { getAccount } from '../../http/members.ts'
 import { respond } from '../../http/respond.ts'
 import { queryOf, searchForm } from '../../http/search-form.ts'
-import { amountBeside } from '../../lists/quantity.ts'
+import { amountBeside, ONE } from '../../lists/quantity.ts'
 import type { Search } from './rules.ts'
 
 /** What is on any of an account's lists. */
@@ -26,7 +26,7 @@ export function searchPage(app: FastifyInstance, { search }: { search: Search })
         items: shown.map(({ id, type, thousandths, unit, shop, note, isDone, list }) => ({
           id,
           name: type,
-          quantity: thousandths / 1000,
+          quantity: thousandths / ONE,
           unit,
           shop,
           note,

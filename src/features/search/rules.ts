@@ -5,7 +5,7 @@ import { fold } from '../../text.ts'
 import type { ItemRow, ListRow } from './queries.ts'
 
 /** Items that are shown; whoever has more writes more. */
-export const MAX_FOUND = 100
+const MAX_FOUND = 100
 /** Items that are looked through, the newest ones, and how many at a time. */
 const MAX_READ = 50_000
 const PART = 2000
@@ -15,7 +15,7 @@ export interface Found extends Omit<ItemRow, 'listId' | 'quantity' | 'thousandth
   list: Pick<ListRow, 'name' | 'putAwayAt'> & { id: number | 'first'; owner?: string }
 }
 
-export interface SearchResult {
+interface SearchResult {
   found: Found[]
   /** There are others, which are not shown. */
   more: boolean

@@ -5,7 +5,7 @@ import { MAX_TEXT } from '../../text.ts'
 
 const itemIds = (description: string) => Type.Array(Type.String(), { description })
 
-export const shopSchema = Type.Object(
+const shopSchema = Type.Object(
   {
     name: Type.String({ description: 'As it was first written; empty: what may be bought anywhere.' }),
     items: itemIds('The ids of what is to buy there, in the order in which the account goes through this shop.')
@@ -16,7 +16,7 @@ export const shopSchema = Type.Object(
     examples: [{ name: 'Mercado', items: ['0f8fad5b-d9cb-469f-a165-70867728950e', '17'] }]
   }
 )
-export const walkSchema = Type.Object(
+const walkSchema = Type.Object(
   {
     version: Type.Integer({ description: 'The version of the list that this is of.' }),
     shops: Type.Array(ref('Shop'), {
@@ -39,7 +39,7 @@ const itemNames = (description: string) =>
 
 const AS_MANY = `As many as can be set: ${MAX_ORDERED}, if one request has room for them. Those that are left out come after these.`
 
-export const shopOrderSchema = Type.Object(
+const shopOrderSchema = Type.Object(
   {
     version,
     shops: Type.Array(Type.String(), {
@@ -67,7 +67,7 @@ export const shopsInOrderSchema = Type.Object(
     examples: [{ shops: ['Padaria', 'Lidl', ''] }]
   }
 )
-export const itemOrderSchema = Type.Object(
+const itemOrderSchema = Type.Object(
   {
     version,
     shop: Type.String({ description: 'The shop, as its name was first written.' }),
@@ -91,7 +91,7 @@ export const itemsInOrderSchema = Type.Object(
     examples: [{ items: ['Alface', 'Leite'] }]
   }
 )
-export const orderSetSchema = Type.Object(
+const orderSetSchema = Type.Object(
   { version, order: Type.Array(Type.String(), { description: 'The names, as they were set.' }) },
   {
     $id: 'OrderSet',

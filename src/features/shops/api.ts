@@ -157,12 +157,12 @@ export function shopsApi(api: FastifyInstance, { carts, shops }: { carts: Carts;
     async request => {
       const found = await carts.view(request.db, request.list)
       if (!found) throw new Problem('not_found')
-      const [open, done] = [true, false].map(isOpen => found.items.filter(it => (it.doneAt === null) === isOpen))
-      const shops = groupByShop(open ?? [], found.ordering)
+      const open = found.items.filter(({ doneAt }) => doneAt === null)
+      const shops = groupByShop(open, found.ordering)
       return {
         version: found.list.version,
         shops: shops.map(({ shop, items }) => ({ name: shop, items: items.map(itemIdOf) })),
-        done: (done ?? []).map(itemIdOf)
+        done: found.items.filter(({ doneAt }) => doneAt !== null).map(itemIdOf)
       }
     }
   )

@@ -2,6 +2,7 @@ import type { FastifyInstance } from 'fastify'
 import Type, { type Static } from 'typebox'
 import { answers, ref } from '../../http/api/answers.ts'
 import { getCaller } from '../../http/api/bearer.ts'
+import { ONE } from '../../lists/quantity.ts'
 import { MAX_TEXT } from '../../text.ts'
 import type { Suggestions } from './rules.ts'
 
@@ -60,7 +61,7 @@ export function suggestionsApi(api: FastifyInstance, { suggestions }: { suggesti
       return {
         suggestions: found.map(({ name, thousandths, unit, shop, boughtAt }) => ({
           name,
-          quantity: thousandths / 1000,
+          quantity: thousandths / ONE,
           unit,
           shop,
           boughtAt: new Date(boughtAt).toISOString()

@@ -6,7 +6,7 @@ import { languageOf } from '../../http/language.ts'
 import { getAccount } from '../../http/members.ts'
 import { respond } from '../../http/respond.ts'
 import { queryOf } from '../../http/search-form.ts'
-import { formatAmount } from '../../lists/quantity.ts'
+import { formatAmount, ONE } from '../../lists/quantity.ts'
 import { isFarLonger, MAX_TEXT } from '../../text.ts'
 import { type Forgetful, forgetNames } from './forgetting.ts'
 import type { Suggestion } from './rules.ts'
@@ -53,7 +53,7 @@ export function suggestionsPage(app: FastifyInstance, parts: Forgetful): void {
 
 const asJson = ({ name, shop, unit, thousandths, boughtAt }: Suggestion, amount: string) => ({
   name,
-  quantity: thousandths / 1000,
+  quantity: thousandths / ONE,
   unit,
   shop,
   amount,

@@ -12,7 +12,7 @@ const EPOCH = Date.UTC(2026, 0, 1)
  */
 export const scoreOf = (at: number): number => 2 ** ((at - EPOCH) / HALF_LIFE_MS)
 
-export type RememberedName = typeof remembered.$inferSelect
+type RememberedName = typeof remembered.$inferSelect
 export type ShownName = Omit<RememberedName, 'accountId'>
 
 const { folded, score, boughtAt } = remembered
@@ -34,24 +34,24 @@ const isOne = (accountId: number, name: string) => and(isOf(accountId), eq(folde
 /** Ends every range of names that begin alike: no text has a higher character. */
 const LAST = '\u{10ffff}'
 
-const isBetween = (from: string, to: string) => and(gte(folded, from), lt(folded, to)) as SQL
+const beginsWith = (start: string) => and(gte(folded, start), lt(folded, start + LAST)) as SQL
 
-export type RememberedStore = typeof rememberedStore
+const bestWhere = async (db: Db, condition: SQL | undefined, limit: number): Promise<ShownName[]> =>
+  db
+    .select(shown)
+    .from(remembered)
+    .where(condition)
+    .orderBy(...bestFirst)
+    .limit(limit)
 
 /** `remembered`: what each account bought. */
 export const rememberedStore = {
-  /** The best by score, at most `limit`. */
-  best: async (db: Db, accountId: number, limit: number): Promise<ShownName[]> =>
-    db
-      .select(shown)
-      .from(remembered)
-      .where(isOf(accountId))
-      .orderBy(...bestFirst)
-      .limit(limit),
+  /** The names with the highest scores. */
+  best: (db: Db, accountId: number, limit: number) => bestWhere(db, isOf(accountId), limit),
 
-  /** Those that begin with a folded text, the best first. */
-  beginningWith: (db: Db, accountId: number, start: string, limit: number): Promise<ShownName[]> =>
-    between(db, accountId, start, start + LAST, limit),
+  /** The names that begin with a folded text, the best first. */
+  beginningWith: (db: Db, accountId: number, start: string, limit: number) =>
+    bestWhere(db, and(isOf(accountId), beginsWith(start)), limit),
 
   /** Those of these folded names that are remembered. */
   named: async (db: Db, accountId: number, names: readonly string[]): Promise<ShownName[]> =>
@@ -65,7 +65,7 @@ export const rememberedStore = {
   /** Those with a word that begins with it; those that begin with it themselves come first. */
   async withWordBeginning(db: Db, accountId: number, start: string, limit: number): Promise<ShownName[]> {
     const literal = start.replace(/[!%_]/g, '!$&')
-    const begins = isBetween(start, start + LAST)
+    const begins = beginsWith(start)
     const hasWord = and(sql`${folded} like ${`% ${literal}%`} escape '!'`, not(begins))
     // Both parts stop at the limit: the first is a range of names, the second goes along the scores.
     const bestOf = (condition: SQL | undefined, place: SQL<number>) => {
@@ -133,11 +133,3 @@ export const rememberedStore = {
     return (await db.delete(remembered).where(and(isOf(accountId), isAfter))).affectedRows
   }
 }
-
-const between = async (db: Db, accountId: number, from: string, to: string, limit: number): Promise<ShownName[]> =>
-  db
-    .select(shown)
-    .from(remembered)
-    .where(and(isOf(accountId), isBetween(from, to)))
-    .orderBy(...bestFirst)
-    .limit(limit)

@@ -9,7 +9,7 @@ import type { ChangeKind } from '../../store/tables.ts'
 import { type ShownName, scoreOf } from './queries.ts'
 
 /** Names that are remembered of one account; those with the lowest scores go. */
-export const MAX_NAMES = 10_000
+const MAX_NAMES = 10_000
 const SUGGESTED = 8
 /** With fewer characters too many words begin. */
 const WORD_LENGTH = 3
@@ -122,10 +122,6 @@ export function suggestionRules({ remembered, beginJob }: Store, report: (error:
     remember: (accountId: number, added: readonly Bought[], at = Date.now()): void =>
       put(accountId, added, at, 'added'),
 
-    /** What was ticked off there, and is cleared: it counts once more, unless it was forgotten meanwhile. Returns at once. */
-    bought: (accountId: number, ticked: readonly Bought[], at = Date.now()): void =>
-      put(accountId, ticked, at, 'bought'),
-
     /** Learns from a change of a list what the account buys. Returns at once. */
     listen({ actorId, kind, detail, added }: ListChange): void {
       const tell = (items: readonly (Partial<ItemContent> | null)[], why: Why) =>
@@ -154,10 +150,6 @@ export function suggestionRules({ remembered, beginJob }: Store, report: (error:
       db.repeatable(async maybeDone => (await remembered.remove(db, accountId, foldName(name), seen)) || maybeDone),
 
     knows: (db: DbSession, accountId: number, name: string): Promise<boolean> =>
-      remembered.has(db, accountId, foldName(name)),
-
-    /** Down to MAX_NAMES. */
-    trim: (db: DbSession, accountId: number, keep = MAX_NAMES): Promise<number> =>
-      db.repeatable(() => remembered.trim(db, accountId, keep))
+      remembered.has(db, accountId, foldName(name))
   }
 }

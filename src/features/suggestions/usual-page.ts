@@ -67,7 +67,7 @@ export function usualPage(pages: FastifyInstance, { suggestions, shops, carts }:
     })
 
   pages.get<{ Querystring: RawForm }>(PAGE, { config: { needs: 'writer' } }, (request, reply) =>
-    respond(request, reply, { page: () => show(request, reply, queryOf(request.query), nothingWrong) })
+    show(request, reply, queryOf(request.query), nothingWrong)
   )
 
   pages.post(PAGE, options, async (request, reply) => {

@@ -76,9 +76,7 @@ export async function importPage(members: FastifyInstance, { importing, shops, r
   members.get<{ Querystring: RawForm }>(PAGE, ({ query }, reply) => {
     const text = typed(query, TEXT)
     const isLost = query[NOT_KEPT] !== undefined && text === ''
-    return respond(reply.request, reply, {
-      page: () => show(reply, { ...nothingGiven, text }, nothingWrong, isLost)
-    })
+    return show(reply, { ...nothingGiven, text }, nothingWrong, isLost)
   })
 
   await members.register(async senders => {
@@ -115,12 +113,7 @@ export async function importPage(members: FastifyInstance, { importing, shops, r
       }
       if (read.lists.length === 0) return refuse(TEXT, { key: 'import.nothing' })
       const named = listForm.check({ name: given.name })
-      if (!named.ok) {
-        return respond(request, reply, {
-          ...{ status: 400, error: 'invalid', errors: named.errors },
-          page: wrong => show(reply, given, wrong)
-        })
-      }
+      if (!named.ok) return refuse('name', named.errors.name as FieldError)
       const lists = read.lists.map(list => ({ ...list, name: list.name || named.value.name }))
       const result = await importing.make(request.db, getAccount(request).id, lists, pageKey(fields, 'import'))
       if (!('lists' in result)) {
