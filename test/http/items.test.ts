@@ -1,12 +1,10 @@
 import assert from 'node:assert/strict'
-import { randomBytes } from 'node:crypto'
 import { before, test } from 'node:test'
 import {
   additionForm,
   Client,
   findInput,
   findTags,
-  firstReleasesForm,
   forEachEngine,
   newAccount,
   sharedSite,
@@ -19,7 +17,6 @@ interface Deletion {
 }
 
 const json = { accept: 'application/json' }
-const newOperation = () => randomBytes(16).toString('base64url')
 
 const itemForm = (client: Client, form: Record<string, string> = {}) => ({ ...additionForm(client), ...form })
 
@@ -43,114 +40,6 @@ forEachEngine('the list', engine => {
     assert.ok(item?.id)
     assert.equal(answer.server, site.server.name)
     assert.ok(answer.databaseNode)
-  })
-
-  test('a program that adds gets 201, and 200 when it repeats itself', async t => {
-    const client = await signedIn(t, site.server)
-    const form = itemForm(client)
-    const first = await client.post('/carrinho/', form, json)
-    assert.equal(first.status, 201)
-    assert.equal((first.json() as { status: string }).status, 'added')
-    const second = await client.post('/carrinho/', form, json)
-    assert.equal(second.status, 200)
-    assert.equal((second.json() as { status: string }).status, 'already')
-    assert.equal((await client.items()).length, 1)
-  })
-
-  test('sending a form twice adds once', async t => {
-    const client = await signedIn(t, site.server)
-    const form = firstReleasesForm(client)
-    for (let time = 1; time <= 3; time++) assert.equal((await client.post('/carrinho/', form)).status, 303)
-    assert.equal((await client.items()).length, 1)
-  })
-
-  test('a double click, both at the same moment, adds once', async t => {
-    const client = await signedIn(t, site.server)
-    const form = firstReleasesForm(client)
-    const replies = await Promise.all([1, 2, 3, 4].map(() => client.post('/carrinho/', form)))
-    assert.deepEqual(
-      replies.map(reply => reply.status),
-      [303, 303, 303, 303]
-    )
-    assert.equal((await client.items()).length, 1)
-  })
-
-  test('every page brings a new operation, so that the same can be added once it is gone', async t => {
-    const client = await signedIn(t, site.server)
-    const first = client.hidden('operation')
-    await client.addItem({ tipo: 'Ovos', quantidade: 6 })
-    await client.get('/carrinho/')
-    assert.notEqual(client.hidden('operation'), first)
-    await client.postJson('/apagar_artigo', { id: (await client.items())[0]?.id })
-    await client.addItem({ tipo: 'Ovos', quantidade: 6 })
-    assert.deepEqual(
-      (await client.items()).map(({ tipo, quantidade }) => [tipo, quantidade]),
-      [['Ovos', 6]]
-    )
-  })
-
-  test('what the first releases’ form and programs send is a row for each addition, and one for a repeated one', async t => {
-    const client = await signedIn(t, site.server)
-    const eggs = { tipo: 'Ovos', quantidade: 6 }
-    const send = async (form: Record<string, string>, headers = {}) =>
-      (await client.postRaw('/carrinho/', form, headers)).status
-    const form = firstReleasesForm(client, eggs)
-    assert.deepEqual([await send(form), await send(form)], [303, 303])
-    await client.get('/carrinho/')
-    const program = firstReleasesForm(client, eggs)
-    assert.deepEqual([await send(program, json), await send(program, json)], [201, 200])
-    assert.equal(await send({ ...program, product_type: 'Peras' }, json), 409)
-    const { operation, ...keyless } = program
-    assert.ok(operation)
-    assert.deepEqual([await send(keyless), await send(keyless)], [303, 303])
-    assert.deepEqual(
-      (await client.items()).map(({ tipo, quantidade }) => [tipo, quantidade]),
-      Array.from({ length: 4 }, () => ['Ovos', 6])
-    )
-  })
-
-  test('one operation with another content is refused, and the form comes back with a new one', async t => {
-    const client = await signedIn(t, site.server)
-    const form = itemForm(client)
-    assert.equal((await client.post('/carrinho/', form)).status, 303)
-    const reply = await client.post('/carrinho/', { ...form, product_type: 'Peras' })
-    assert.equal(reply.status, 409)
-    assert.equal(findInput(reply.text, 'product_type')?.value, 'Peras')
-    const fresh = findInput(reply.text, 'operation')?.value
-    assert.ok(fresh && fresh !== form.operation)
-    const asJson = await client.post('/carrinho/', { ...form, product_type: 'Peras' }, json)
-    assert.equal(asJson.status, 409)
-    assert.equal((asJson.json() as { error: string }).error, 'operation_reused')
-    assert.equal((await client.post('/carrinho/', { ...form, product_type: 'Peras', operation: fresh })).status, 303)
-    assert.deepEqual((await client.items()).map(item => item.tipo).sort(), ['Laranjas', 'Peras'])
-  })
-
-  test('two people may use the same operation', async t => {
-    const operation = newOperation()
-    for (const client of [await signedIn(t, site.server), await signedIn(t, site.server)]) {
-      const reply = await client.post('/carrinho/', itemForm(client, { operation }), json)
-      assert.equal(reply.status, 201)
-      assert.equal((await client.items()).length, 1)
-    }
-  })
-
-  test('without an operation a write works, unprotected from repetition', async t => {
-    const client = await signedIn(t, site.server)
-    const { operation, ...form } = firstReleasesForm(client)
-    assert.ok(operation)
-    for (let time = 1; time <= 2; time++) assert.equal((await client.postRaw('/carrinho/', form)).status, 303)
-    assert.deepEqual(
-      (await client.items()).map(({ quantidade }) => quantidade),
-      [5, 5]
-    )
-  })
-
-  test('an operation that is no key of ours never breaks anything', async t => {
-    const client = await signedIn(t, site.server)
-    for (const operation of ['x'.repeat(500), '🍊', "' or 1=1", '\u0000', ' ']) {
-      const reply = await client.post('/carrinho/', itemForm(client, { operation }))
-      assert.ok([303, 400].includes(reply.status), `${operation.slice(0, 10)} answered ${reply.status}`)
-    }
   })
 
   test('an item is deleted by the guide’s form, and by a program', async t => {
@@ -200,8 +89,7 @@ forEachEngine('the list', engine => {
     for (const [index, answer] of answers.entries()) assert.deepEqual(answer, answers[0], `id ${ids[index]}`)
     for (const id of [null, [item?.id], { id: item?.id }, true, undefined]) {
       const reply = await client.postJson('/apagar_artigo', { id })
-      assert.ok([200, 400].includes(reply.status), `id ${JSON.stringify(id)} answered ${reply.status}`)
-      if (reply.status === 200) assert.equal((reply.json() as Deletion).deleted, false)
+      assert.equal(reply.status, id === undefined ? 200 : 400, JSON.stringify(id))
     }
     assert.equal((await owner.items()).length, 1)
     assert.equal((await client.items()).length, 1)
@@ -231,7 +119,7 @@ forEachEngine('the list', engine => {
         [...visibleText(text).matchAll(/artigo \d+;/g)].map(String).filter((name, n, all) => all.indexOf(name) === n)
       )
       const older = findTags(text, 'a').find(link => link.rel === 'next' && /[?&]pagina=\d+/.test(link.href ?? ''))
-      path = older?.href?.startsWith('?') ? `/carrinho/${older.href}` : older?.href
+      path = older?.href
     }
     assert.deepEqual(
       seen.map(page => page.length),
@@ -250,10 +138,10 @@ forEachEngine('the list', engine => {
       const { status } = await client.get(
         `/carrinho/?before=${encodeURIComponent(before)}&pagina=${encodeURIComponent(before)}`
       )
-      assert.ok([200, 302, 303, 400].includes(status), `before=${before} answered ${status}`)
+      assert.equal(status, 200, before)
     }
     const { status } = await client.get('/carrinho/?before=1&before=2')
-    assert.ok([200, 302, 303, 400].includes(status), `twice answered ${status}`)
+    assert.equal(status, 200)
   })
 
   test('text is stored and shown literally, whatever is in it', async t => {
@@ -342,20 +230,6 @@ forEachEngine('the list', engine => {
     assert.equal(signedOut.status, 302)
     const next = new URL(String(signedOut.headers.location), site.server.url).searchParams.get('next') ?? ''
     assert.equal(new URL(next, site.server.url).searchParams.get('note'), note)
-  })
-
-  test('the same key with another note is another request', async t => {
-    const client = await signedIn(t, site.server)
-    const form = itemForm(client, { note: 'um' })
-    for (const [note, status] of [
-      ['um', 201],
-      ['um', 200],
-      ['dois', 409],
-      ['', 409]
-    ] as const) {
-      assert.equal((await client.post('/carrinho/', { ...form, note }, json)).status, status, note)
-    }
-    assert.equal((await client.items()).length, 1)
   })
 
   test('a name with markup in it is shown literally everywhere', async t => {
@@ -461,10 +335,11 @@ forEachEngine('the list', engine => {
     ] as const) {
       await client.get('/carrinho/')
       const reply = await client.post('/carrinho/', itemForm(client, { product_type: text, local: text, quantity }))
-      assert.equal(reply.status, quantity === '0042' ? reply.status : 303)
+      assert.equal(reply.status, 303)
     }
     const items = await client.items()
     assert.ok(items.some(item => item.tipo === 'ã'.repeat(140) && item.quantidade === 9999))
     assert.ok(items.some(item => item.local === 'x'.repeat(140) && item.quantidade === 1))
+    assert.ok(items.some(item => item.tipo === '🍊'.repeat(70) && item.quantidade === 42))
   })
 })

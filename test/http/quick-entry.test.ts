@@ -12,6 +12,8 @@ import {
   visibleText
 } from '../helper.ts'
 
+const listText = async (client: Client) => visibleText((await client.get('/carrinho/')).text)
+
 forEachEngine('quick entry', engine => {
   const site = sharedSite(engine)
   const write = async (client: Client, entry: string, operation?: string) => {
@@ -28,7 +30,7 @@ forEachEngine('quick entry', engine => {
       { tipo: 'laranjas', thousandths: 1500, unit: 'kg', local: 'Pingo Doce' }
     )
     assert.equal(oranges?.quantidade, 2, 'the guide’s column is filled')
-    assert.ok(visibleText((await client.get('/carrinho/')).text).includes('Adicionado: laranjas, 1,5 kg, Pingo Doce.'))
+    assert.ok((await listText(client)).includes('Adicionado: laranjas, 1,5 kg, Pingo Doce.'))
     assert.equal((await write(client, '7up\nleite 0%\n3x ovos @Mercado')).status, 303)
     assert.deepEqual((await rows(client)).map(({ tipo }) => tipo).sort(), ['7up', 'laranjas', 'leite 0%', 'ovos'])
     const refused = await write(client, `manteiga\n@Lidl\n${'x'.repeat(141)}`)
@@ -60,11 +62,10 @@ forEachEngine('quick entry', engine => {
 
   test('what was written and is in no item is told', async t => {
     const client = await signedIn(t, site.server)
-    const flash = async () => visibleText((await client.get('/carrinho/')).text)
     await write(client, 'pão:\nleite @Lidl')
-    assert.match(await flash(), /Adicionado: leite, Lidl. Ficou de fora: pão./)
+    assert.match(await listText(client), /Adicionado: leite, Lidl. Ficou de fora: pão./)
     await write(client, '# Festa de anos\n## Lidl\nvelas\nbolo')
-    assert.match(await flash(), /2 artigos adicionados. Ficou de fora: Festa de anos./)
+    assert.match(await listText(client), /2 artigos adicionados. Ficou de fora: Festa de anos./)
     const { message } = (
       await client.postJson('/carrinho/', {
         entry: '[10:33, 18/12/2026] Ana: 2 kg batatas\n[10:34, 18/12/2026] Rui: mel'
@@ -72,7 +73,7 @@ forEachEngine('quick entry', engine => {
     ).json() as { message: string }
     assert.match(message, /Ficou de fora: Ana · Rui./)
     await write(client, 'Artigo\tQtd\tUnidade\tLoja\narroz\t2\tkg\tPingo Doce')
-    assert.match(await flash(), /Adicionado: arroz, 2 kg, Pingo Doce. Ficou de fora: Artigo Qtd Unidade Loja./)
+    assert.match(await listText(client), /Adicionado: arroz, 2 kg, Pingo Doce. Ficou de fora: Artigo Qtd Unidade Loja./)
     assert.deepEqual((await rows(client)).map(({ tipo }) => tipo).sort(), [
       'arroz',
       'batatas',
@@ -87,15 +88,14 @@ forEachEngine('quick entry', engine => {
     const client = await signedIn(t, site.server)
     const state = async () =>
       (await rows(client)).map(({ tipo, thousandths }) => `${tipo} ${Number(thousandths) / 1000}`).sort()
-    const flash = async () => visibleText((await client.get('/carrinho/')).text)
     await write(client, '19 Crimes')
     assert.deepEqual(await state(), ['Crimes 19'], 'nobody knows it yet')
     await client.postJson('/apagar_artigo', { id: (await rows(client))[0]?.id })
     await write(client, '"19 Crimes"')
     await write(client, '19 crimes')
-    assert.match(await flash(), /«19 Crimes» já está na lista/)
+    assert.match(await listText(client), /«19 Crimes» já está na lista/)
     await pressOffer(client, 'Mais um')
-    assert.match(await flash(), /«19 Crimes» já estava na lista: agora são 2/)
+    assert.match(await listText(client), /«19 Crimes» já estava na lista: agora são 2/)
     await client.postJson('/carrinho/', { entry: '3x pão\n2 19 Crimes @Lidl\n19 Crimes x2\n19 Crimes, 2' })
     assert.deepEqual(await state(), ['19 Crimes 8', 'pão 3'])
     for (const { id } of await rows(client)) await client.postJson('/apagar_artigo', { id })
@@ -104,19 +104,18 @@ forEachEngine('quick entry', engine => {
       assert.equal(suggestions.length, 1)
     })
     await write(client, '19 Crimes')
-    assert.match(await flash(), /Adicionado: 19 Crimes\./)
+    assert.match(await listText(client), /Adicionado: 19 Crimes\./)
     await write(client, '19 ovos')
     assert.deepEqual(await state(), ['19 Crimes 1', 'ovos 19'])
   })
 
   test('what is on the list is said, not counted, and adds up by a button; what is ticked comes back', async t => {
     const client = await signedIn(t, site.server)
-    const flash = async () => visibleText((await client.get('/carrinho/')).text)
     const state = async () =>
       (await rows(client)).map(({ tipo, thousandths }) => `${thousandths / 1000} ${tipo}`).sort()
     await write(client, '2 kg laranjas')
     await write(client, '3 kg Laranjas')
-    assert.match(await flash(), /«laranjas» já está na lista: 2 kg\./)
+    assert.match(await listText(client), /«laranjas» já está na lista: 2 kg\./)
     assert.deepEqual(await state(), ['2 laranjas'])
     await pressOffer(client, 'Passar a 3 kg')
     assert.deepEqual(await state(), ['3 laranjas'])
@@ -124,19 +123,19 @@ forEachEngine('quick entry', engine => {
     assert.deepEqual(await state(), ['2 laranjas'])
     await write(client, 'leite')
     await write(client, 'LEITE\npão\n½ kg laranjas')
-    assert.match(await flash(), /Adicionado: pão. Já estão na lista: leite · laranjas./)
+    assert.match(await listText(client), /Adicionado: pão. Já estão na lista: leite · laranjas./)
     assert.deepEqual(await state(), ['1 leite', '1 pão', '2 laranjas'])
     await pressOffer(client, 'Mais de cada')
     assert.deepEqual(await state(), ['1 pão', '2 leite', '2.5 laranjas'])
     assert.match(await undo(client), /Anulado/)
     await client.addItem({ tipo: 'pão', quantidade: 2, local: 'Lidl' })
-    assert.match(await flash(), /«pão» já está na lista: 1. Não tinha loja; agora compra-se em Lidl./)
+    assert.match(await listText(client), /«pão» já está na lista: 1. Não tinha loja; agora compra-se em Lidl./)
     await pressOffer(client, 'Passar a 2')
     assert.equal((await rowOf(client, 'pão'))?.thousandths, 2000)
     await write(client, '2 pão')
-    await flash()
+    await listText(client)
     await pressOffer(client, 'Mais 2')
-    assert.match(await flash(), /agora são 4/)
+    assert.match(await listText(client), /agora são 4/)
     for (const type of ['leite', 'pão']) {
       await client.postJson('/carrinho/apagar', { id: (await rowOf(client, type))?.id })
     }
@@ -174,17 +173,16 @@ forEachEngine('quick entry', engine => {
 
   test('a line that names several things is several items, or one, each with a button for the other meaning', async t => {
     const client = await signedIn(t, site.server)
-    const flash = async () => visibleText((await client.get('/carrinho/')).text)
     const state = async () => (await rows(client)).map(({ tipo, local }) => `${tipo} ${local}`.trim()).sort()
     await write(client, '@Lidl: leite, pão e ovos')
-    assert.match(await flash(), /3 artigos adicionados/)
+    assert.match(await listText(client), /3 artigos adicionados/)
     assert.deepEqual(await state(), ['leite Lidl', 'ovos Lidl', 'pão Lidl'])
     await pressOffer(client, 'É um só artigo')
     assert.deepEqual(await state(), ['leite, pão e ovos Lidl'])
     assert.match(await undo(client), /Anulado. 3 artigos voltaram à lista. «leite, pão e ovos» saiu da lista./)
     assert.deepEqual(await state(), ['leite Lidl', 'ovos Lidl', 'pão Lidl'])
     await write(client, 'sal e pimenta')
-    await flash()
+    await listText(client)
     await pressOffer(client, 'São 2 artigos')
     assert.deepEqual(await state(), ['leite Lidl', 'ovos Lidl', 'pimenta', 'pão Lidl', 'sal'])
     const history = visibleText((await client.get('/carrinho/historico')).text)
@@ -211,7 +209,7 @@ forEachEngine('quick entry', engine => {
       client,
       'ovos, 2 kg laranjas @Mercado, iogurtes, queijo @Mercado, Continente, detergente no Continente, sal'
     )
-    assert.match(visibleText((await client.get('/carrinho/')).text), /6 artigos adicionados/)
+    assert.match(await listText(client), /6 artigos adicionados/)
     assert.deepEqual((await rows(client)).map(({ tipo, local }) => `${tipo}|${local}`).sort(), [
       'detergente|Continente',
       'iogurtes|',
@@ -259,7 +257,7 @@ forEachEngine('quick entry', engine => {
     await client.postJson('/carrinho/apagar', { id: (await rows(client))[0]?.id })
     await client.postJson('/carrinho/apagar', { id: (await rows(client))[0]?.id })
     await write(client, 'Peras')
-    assert.match(visibleText((await client.get('/carrinho/')).text), /Adicionado: Peras, Lidl/)
+    assert.match(await listText(client), /Adicionado: Peras, Lidl/)
     await pressOffer(client, 'Em qualquer loja')
     assert.deepEqual(
       (await rows(client)).map(({ tipo, local }) => [tipo, local]),
@@ -285,10 +283,10 @@ forEachEngine('quick entry', engine => {
     await write(client, '- [x] leite\n- [ ] pão\n☑ 2 ovos')
     const state = async () => (await rows(client)).map(({ tipo, done }) => `${tipo} ${done}`).sort()
     assert.deepEqual(await state(), ['leite true', 'ovos true', 'pão false'])
-    const text = visibleText((await client.get('/carrinho/')).text)
+    const text = await listText(client)
     assert.match(text, /3 artigos adicionados. 2 já vinham marcados e estão no cesto./)
     await write(client, '✓ pão')
-    assert.match(visibleText((await client.get('/carrinho/')).text), /«pão» já vinha marcado e está no cesto: 1/)
+    assert.match(await listText(client), /«pão» já vinha marcado e está no cesto: 1/)
     assert.deepEqual(
       await state(),
       ['leite true', 'ovos true', 'pão false', 'pão true'],
@@ -308,17 +306,16 @@ forEachEngine('quick entry', engine => {
         .sort()
     const json = async (body: object) =>
       ((await client.postJson('/carrinho/', body)).json() as { message: string }).message
-    const flash = async () => visibleText((await client.get('/carrinho/')).text)
     const fields = { quantity: '1', merge: '1' }
     const ways: Record<string, (type: string, shop: string) => Promise<string>> = {
       async line(type, shop) {
         await write(client, `${type} @${shop}`)
-        return flash()
+        return listText(client)
       },
       async fields(type, local) {
         await client.get('/carrinho/')
         await client.addItem({ tipo: type, local, quantidade: 1 })
-        return flash()
+        return listText(client)
       },
       'line in JSON': (type, shop) => json({ entry: `${type} @${shop}` }),
       'fields in JSON': (type, local) => json({ product_type: type, local, ...fields })
@@ -340,19 +337,21 @@ forEachEngine('quick entry', engine => {
     assert.match(await undo(client), /Anulado/)
     assert.deepEqual(await state('mel'), ['1'])
     await write(client, 'sal\nmel @Lidl')
-    assert.match(await flash(), /Adicionado: sal. «mel» já está na lista. Não tinha loja; agora compra-se em Lidl./)
+    assert.match(
+      await listText(client),
+      /Adicionado: sal. «mel» já está na lista. Não tinha loja; agora compra-se em Lidl./
+    )
   })
 
   test('whoever names no shop is told at which one the row is that it was added to, alone and among many', async t => {
     const client = await signedIn(t, site.server)
-    const flash = async () => visibleText((await client.get('/carrinho/')).text)
     await write(client, 'leite @Lidl\nsal @Aldi\nmel @Aldi, Lidl\nchá')
     await write(client, 'leite')
-    assert.match(await flash(), /«leite» já está na lista. Continua a comprar-se em Lidl./)
+    assert.match(await listText(client), /«leite» já está na lista. Continua a comprar-se em Lidl./)
     await write(client, 'leite @Lidl')
-    assert.doesNotMatch(await flash(), /Continua/)
+    assert.doesNotMatch(await listText(client), /Continua/)
     await write(client, 'chá')
-    assert.doesNotMatch(await flash(), /Continua/)
+    assert.doesNotMatch(await listText(client), /Continua/)
     const json = (await client.postJson('/carrinho/', { entry: 'mel' })).json() as { message: string }
     assert.match(
       json.message.replace(/[\u2068\u2069]/g, ''),
@@ -360,12 +359,12 @@ forEachEngine('quick entry', engine => {
     )
     await client.postJson('/carrinho/marcar', { done: [(await rowOf(client, 'leite'))?.id], open: [] })
     await write(client, 'leite')
-    assert.match(await flash(), /«leite» voltou do cesto à lista: 1. Continua a comprar-se em Lidl./)
+    assert.match(await listText(client), /«leite» voltou do cesto à lista: 1. Continua a comprar-se em Lidl./)
     const paste = (await client.postJson('/carrinho/', { entry: 'pão\nleite\nsal\nsal' })).json() as { message: string }
     assert.match(paste.message, /2 já lá estavam: somaram-se. 2 continuam a comprar-se em: Lidl · Aldi./)
     await client.postJson('/carrinho/marcar', { done: [(await rowOf(client, 'sal'))?.id], open: [] })
     await write(client, '✓ sal')
-    assert.match(await flash(), /«sal» já vinha marcado e está no cesto: 4. Continua a comprar-se em Aldi./)
+    assert.match(await listText(client), /«sal» já vinha marcado e está no cesto: 4. Continua a comprar-se em Aldi./)
     // Taken for another by one line of the paste, it is not said to be where it was.
     const both = (await client.postJson('/carrinho/', { entry: 'chá\nchá @Lidl' })).json() as { message: string }
     assert.match(both.message, /1 não tinha loja e passou a ter: Lidl.$/)
@@ -373,23 +372,22 @@ forEachEngine('quick entry', engine => {
 
   test('boxes are more of a box, and the row and the message say so', async t => {
     const client = await signedIn(t, site.server)
-    const flash = async () => visibleText((await client.get('/carrinho/')).text)
     const state = async () =>
       (await rows(client)).map(({ tipo, thousandths, unit }) => `${thousandths / 1000} ${unit} ${tipo}`)
     await write(client, '1 caixa ovos')
     await write(client, '2 caixas ovos')
-    assert.match(await flash(), /«ovos» já está na lista: 1 caixa\./)
+    assert.match(await listText(client), /«ovos» já está na lista: 1 caixa\./)
     await pressOffer(client, 'Passar a 2 caixas')
-    assert.match(await flash(), /ovos: 2 caixas\./)
+    assert.match(await listText(client), /ovos: 2 caixas\./)
     await write(client, '2 caixas de ovos')
-    await flash()
+    await listText(client)
     await pressOffer(client, 'Mais 2 caixas')
     assert.deepEqual(await state(), ['4 caixas ovos'])
     assert.match(await undo(client), /Anulado. ovos: 2 caixas./)
     await write(client, '2 caixas de ovos')
-    await flash()
+    await listText(client)
     await pressOffer(client, 'Mais 2 caixas')
-    assert.match(await flash(), /«ovos» já estava na lista: agora são 4 caixas./)
+    assert.match(await listText(client), /«ovos» já estava na lista: agora são 4 caixas./)
   })
 
   test('a name from right to left leaves the sentence around it in order, and what turns directions is taken off', async t => {
@@ -424,13 +422,14 @@ forEachEngine('quick entry', engine => {
     )
   })
 
-  test('sent twice adds once', async t => {
+  test('sent again, it adds nothing, even after its items were deleted', async t => {
     const client = await signedIn(t, site.server)
-    for (let time = 0; time < 3; time++) assert.equal((await write(client, 'pão\nleite', 'one-paste')).status, 303)
-    assert.deepEqual(
-      (await rows(client)).map(({ thousandths }) => thousandths),
-      [1000, 1000]
-    )
+    await write(client, 'pão\nleite', 'one-paste')
+    const added = await rows(client)
+    assert.equal(added.length, 2)
+    for (const { id } of added) await client.postJson('/carrinho/apagar', { id })
+    assert.equal((await write(client, 'pão\nleite', 'one-paste')).status, 303)
+    assert.deepEqual(await rows(client), [])
   })
 
   test('is kept through a login and an expired form', async t => {

@@ -1,0 +1,125 @@
+import assert from 'node:assert/strict'
+import { randomBytes } from 'node:crypto'
+import { test } from 'node:test'
+import {
+  additionForm,
+  type Client,
+  findInput,
+  firstReleasesForm,
+  forEachEngine,
+  sharedSite,
+  signedIn
+} from '../helper.ts'
+
+const json = { accept: 'application/json' }
+const newOperation = () => randomBytes(16).toString('base64url')
+
+const itemForm = (client: Client, form: Record<string, string> = {}) => ({ ...additionForm(client), ...form })
+
+forEachEngine('an addition’s key', engine => {
+  const site = sharedSite(engine)
+
+  test('a program that adds gets 201, and 200 when it repeats itself', async t => {
+    const client = await signedIn(t, site.server)
+    const form = itemForm(client)
+    const first = await client.post('/carrinho/', form, json)
+    assert.equal(first.status, 201)
+    assert.equal((first.json() as { status: string }).status, 'added')
+    const second = await client.post('/carrinho/', form, json)
+    assert.equal(second.status, 200)
+    assert.equal((second.json() as { status: string }).status, 'already')
+    assert.equal((await client.items()).length, 1)
+  })
+
+  test('a double click, both at the same moment, adds once', async t => {
+    const client = await signedIn(t, site.server)
+    const form = firstReleasesForm(client)
+    const replies = await Promise.all([1, 2, 3, 4].map(() => client.post('/carrinho/', form)))
+    assert.deepEqual(
+      replies.map(reply => reply.status),
+      [303, 303, 303, 303]
+    )
+    assert.equal((await client.items()).length, 1)
+  })
+
+  test('every page brings a new operation, so that the same can be added once it is gone', async t => {
+    const client = await signedIn(t, site.server)
+    const first = client.hidden('operation')
+    await client.addItem({ tipo: 'Ovos', quantidade: 6 })
+    await client.get('/carrinho/')
+    assert.notEqual(client.hidden('operation'), first)
+    await client.postJson('/apagar_artigo', { id: (await client.items())[0]?.id })
+    await client.addItem({ tipo: 'Ovos', quantidade: 6 })
+    assert.deepEqual(
+      (await client.items()).map(({ tipo, quantidade }) => [tipo, quantidade]),
+      [['Ovos', 6]]
+    )
+  })
+
+  test('what the first releases’ form and programs send is a row for each addition, and one for a repeated one', async t => {
+    const client = await signedIn(t, site.server)
+    const eggs = { tipo: 'Ovos', quantidade: 6 }
+    const send = async (form: Record<string, string>, headers = {}) =>
+      (await client.postRaw('/carrinho/', form, headers)).status
+    const form = firstReleasesForm(client, eggs)
+    assert.deepEqual([await send(form), await send(form)], [303, 303])
+    await client.get('/carrinho/')
+    const program = firstReleasesForm(client, eggs)
+    assert.deepEqual([await send(program, json), await send(program, json)], [201, 200])
+    assert.equal(await send({ ...program, product_type: 'Peras' }, json), 409)
+    const { operation, ...keyless } = program
+    assert.ok(operation)
+    assert.deepEqual([await send(keyless), await send(keyless)], [303, 303])
+    assert.deepEqual(
+      (await client.items()).map(({ tipo, quantidade }) => [tipo, quantidade]),
+      Array.from({ length: 4 }, () => ['Ovos', 6])
+    )
+  })
+
+  test('one operation with another content is refused, and the form comes back with a new one', async t => {
+    const client = await signedIn(t, site.server)
+    const form = itemForm(client)
+    assert.equal((await client.post('/carrinho/', form)).status, 303)
+    const reply = await client.post('/carrinho/', { ...form, product_type: 'Peras' })
+    assert.equal(reply.status, 409)
+    assert.equal(findInput(reply.text, 'product_type')?.value, 'Peras')
+    const fresh = findInput(reply.text, 'operation')?.value
+    assert.ok(fresh && fresh !== form.operation)
+    const asJson = await client.post('/carrinho/', { ...form, product_type: 'Peras' }, json)
+    assert.equal(asJson.status, 409)
+    assert.equal((asJson.json() as { error: string }).error, 'operation_reused')
+    assert.equal((await client.post('/carrinho/', { ...form, product_type: 'Peras', operation: fresh })).status, 303)
+    assert.deepEqual((await client.items()).map(item => item.tipo).sort(), ['Laranjas', 'Peras'])
+  })
+
+  test('two people may use the same operation', async t => {
+    const operation = newOperation()
+    for (const client of [await signedIn(t, site.server), await signedIn(t, site.server)]) {
+      const reply = await client.post('/carrinho/', itemForm(client, { operation }), json)
+      assert.equal(reply.status, 201)
+      assert.equal((await client.items()).length, 1)
+    }
+  })
+
+  test('any text will do as an operation', async t => {
+    const client = await signedIn(t, site.server)
+    for (const operation of ['x'.repeat(500), '🍊', "' or 1=1", '\u0000', ' ']) {
+      const reply = await client.post('/carrinho/', { ...firstReleasesForm(client), operation }, json)
+      assert.equal(reply.status, 201, operation)
+    }
+  })
+
+  test('the same key with another note is another request', async t => {
+    const client = await signedIn(t, site.server)
+    const form = itemForm(client, { note: 'um' })
+    for (const [note, status] of [
+      ['um', 201],
+      ['um', 200],
+      ['dois', 409],
+      ['', 409]
+    ] as const) {
+      assert.equal((await client.post('/carrinho/', { ...form, note }, json)).status, status, note)
+    }
+    assert.equal((await client.items()).length, 1)
+  })
+})

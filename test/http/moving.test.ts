@@ -1,0 +1,166 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { allLists, itemIds, makeList, namesOn, press } from '../helper/list-pages.ts'
+import { findInput, findTags, forEachEngine, sharedSite, signedIn, visibleText } from '../helper.ts'
+
+forEachEngine('moving, copying and filling', engine => {
+  const site = sharedSite(engine)
+
+  test('what was moved, copied or filled is taken back by the button beside its message', async t => {
+    const client = await signedIn(t, site.server)
+    const party = await makeList(client, 'Festa')
+    await client.addItem({ tipo: 'Pão' })
+    const [id = ''] = await itemIds(client)
+    const counts = async () => [(await client.items()).length, (await namesOn(site, client, party)).length]
+    const undo = async () => {
+      const [form = ''] =
+        /<form method="post" action="[^"]*\/anular">[\s\S]*?<\/form>/.exec((await client.get('/carrinho/')).text) ?? []
+      const [, action = ''] = /action="([^"]*)"/.exec(form) ?? []
+      const fields = [...findTags(form, 'input'), ...findTags(form, 'button')]
+      const sent = fields.map(({ name = '', value = '' }): [string, string] => [name, value])
+      const reply = await client.postRaw(action, sent)
+      assert.equal(reply.status, 303, visibleText(reply.text))
+    }
+    const ways: [string, Record<string, string>, number[]][] = [
+      ['/carrinho/mover', { id, to: String(party), do: 'mover' }, [0, 1]],
+      ['/carrinho/mover', { id, to: String(party), do: 'copiar' }, [1, 1]],
+      ['/listas/encher', { from: 'first', to: String(party) }, [1, 1]]
+    ]
+    for (const [path, form, expected] of ways) {
+      await client.get('/carrinho/')
+      assert.equal((await press(client, path, form)).status, 303)
+      assert.deepEqual(await counts(), expected, path)
+      await undo()
+      assert.deepEqual(await counts(), [1, 0], `${path} taken back`)
+    }
+  })
+
+  test('what is moved is chosen all at once or not at all, without scripts; an item has a link to where it is moved', async t => {
+    const client = await signedIn(t, site.server)
+    const party = await makeList(client, 'Festa')
+    for (const tipo of ['Leite', 'Pão', 'Sal']) await client.addItem({ tipo })
+    const [id = ''] = await itemIds(client)
+    const chosen = (page: string) =>
+      findTags(page, 'input').flatMap(box => (box.type === 'checkbox' && box.checked !== undefined ? [box.value] : []))
+    const item = (await client.get(`/carrinho/artigo/${id}`)).text
+    const link = findTags(item, 'a').find(({ href }) => href?.includes('/mover'))?.href ?? ''
+    const page = (await client.get(link)).text
+    assert.deepEqual(chosen(page), [String(id)])
+    const form = (...more: [string, string][]): [string, string][] => [
+      ['csrf_token', client.csrf() ?? ''],
+      ['operation', findInput(page, 'operation')?.value ?? ''],
+      ['to', String(party)],
+      ...more
+    ]
+    const every = await client.postRaw('/carrinho/mover', form(['id', String(id)], ['do', 'todos']))
+    assert.equal(every.status, 200)
+    assert.deepEqual(chosen(every.text).sort(), (await itemIds(client)).map(String).sort())
+    assert.match(every.text, new RegExp(`<option value="${party}" selected`), 'the list that was chosen stays')
+    const none = await client.postRaw('/carrinho/mover', form(['id', String(id)], ['do', 'nenhum']))
+    assert.deepEqual(chosen(none.text), [])
+    assert.equal((await client.items()).length, 3, 'nothing was moved by choosing')
+    const ids = chosen(every.text).map((value = ''): [string, string] => ['id', value])
+    assert.equal((await client.postRaw('/carrinho/mover', form(...ids, ['do', 'mover']))).status, 303)
+    assert.deepEqual(await namesOn(site, client, party), ['Leite', 'Pão', 'Sal'])
+  })
+
+  test('the items that were chosen to be moved are kept where the form had expired', async t => {
+    const client = await signedIn(t, site.server)
+    const party = await makeList(client, 'Festa')
+    for (const tipo of ['Leite', 'Pão']) await client.addItem({ tipo })
+    const ids = (await itemIds(client)).map((id): [string, string] => ['id', id])
+    const form = Object.entries({ csrf_token: 'old', to: String(party), do: 'mover' })
+    const expired = await client.postRaw('/carrinho/mover', [...form, ...ids])
+    assert.equal(expired.status, 403)
+    const [again = ''] = /<send-again.*<\/send-again>/s.exec(expired.text) ?? []
+    const fields = findTags(again, 'input').map(({ name = '', value = '' }): [string, string] => [name, value])
+    assert.equal((await client.postRaw('/carrinho/mover', fields)).status, 303)
+    assert.deepEqual(await namesOn(site, client, party), ['Leite', 'Pão'])
+  })
+
+  test('a template fills a list, and adds up what is there already', async t => {
+    const client = await signedIn(t, site.server)
+    const template = await makeList(client, 'O costume', { template: '1' })
+    for (const tipo of ['Leite', 'Pão']) await client.addItem({ tipo, quantidade: 2 })
+    const ids = await itemIds(client)
+    await client.get('/carrinho/mover')
+    const fields: [string, string][] = [
+      ['csrf_token', client.csrf() ?? ''],
+      ['operation', client.hidden('operation') ?? ''],
+      ['to', String(template)],
+      ['do', 'copiar'],
+      ...ids.map((id): [string, string] => ['id', id])
+    ]
+    assert.equal((await client.postRaw('/carrinho/mover', fields)).status, 303)
+    assert.deepEqual(await namesOn(site, client, template), ['Leite', 'Pão'])
+    assert.equal((await client.items()).length, 2, 'copied, not moved')
+
+    const found = await allLists(client)
+    assert.deepEqual([found.lists.length, found.templates.map(({ name }) => name)], [1, ['O costume']])
+    const options = await client.get('/carrinho/opcoes')
+    assert.ok(options.text.includes('action="/listas/encher"'), 'offered where it is filled')
+    const filled = await client.post('/listas/encher', {
+      from: String(template),
+      to: 'first',
+      operation: client.hidden('operation') ?? ''
+    })
+    assert.equal(filled.headers.location, '/carrinho/')
+    assert.deepEqual((await client.items()).map(({ tipo, quantidade }) => [tipo, quantidade]).sort(), [
+      ['Leite', 4],
+      ['Pão', 4]
+    ])
+    assert.equal((await press(client, `/listas/${template}/modelo`, { template: '0' })).status, 303)
+    assert.equal((await allLists(client)).templates.length, 0)
+  })
+
+  test('an empty template fills nothing and says so, and what is gone is not copied: no change is made', async t => {
+    const client = await signedIn(t, site.server)
+    const template = await makeList(client, 'O costume')
+    await client.addItem({ tipo: 'Sal' })
+    const [salt = ''] = await itemIds(client)
+    const historyOf = async (base: string) => (await client.getJson(`${base}/historico`)).text
+    const before = await Promise.all(['/carrinho', `/listas/${template}`].map(historyOf))
+    for (const operation of ['a', 'a', 'b']) {
+      const fields = { from: String(template), to: 'first', operation }
+      await client.get('/listas/')
+      const told = await client.postJson('/listas/encher', fields)
+      assert.deepEqual([told.status, told.json()], [200, { status: 'done', count: 0 }])
+      await client.get('/listas/')
+      const filled = await client.post('/listas/encher', fields)
+      assert.equal(filled.status, 303)
+      const page = await client.get('/carrinho/')
+      assert.match(visibleText(page.text), /0 artigos adicionados à lista/)
+      assert.doesNotMatch(page.text, /action="\/carrinho\/anular"/)
+      const gone = { id: '999999', to: String(template), do: 'copiar', operation: `c${operation}` }
+      await client.get(`/carrinho/mover?artigo=${salt}`)
+      assert.equal((await client.post('/carrinho/mover', gone)).status, 303)
+    }
+    assert.deepEqual(await Promise.all(['/carrinho', `/listas/${template}`].map(historyOf)), before)
+    assert.equal((await client.items()).length, 1)
+  })
+
+  test('items are moved once however often it is sent, and what is wrong is said with what was chosen kept', async t => {
+    const client = await signedIn(t, site.server)
+    const id = await makeList(client, 'Outra')
+    await client.addItem({ tipo: 'Sal' })
+    const [salt = ''] = await itemIds(client)
+    const page = await client.get(`/carrinho/mover?artigo=${salt}`)
+    assert.equal(findTags(page.text, 'input').find(({ name }) => name === 'id')?.checked, '', 'chosen already')
+    const operation = client.hidden('operation') ?? ''
+    const noTarget = await client.post('/carrinho/mover', { id: salt, to: '', do: 'mover', operation })
+    assert.equal(noTarget.status, 400)
+    assert.equal(findTags(noTarget.text, 'input').find(({ name }) => name === 'id')?.checked, '')
+    assert.equal((await client.post('/carrinho/mover', { to: String(id), do: 'mover', operation })).status, 400)
+    assert.equal((await client.post('/carrinho/mover', { id: salt, to: 'first', do: 'mover', operation })).status, 409)
+    assert.equal(
+      (await client.post('/carrinho/mover', { id: salt, to: String(id), do: 'roubar', operation })).status,
+      400
+    )
+    for (let sent = 0; sent < 2; sent++) {
+      const reply = await client.post('/carrinho/mover', { id: salt, to: String(id), do: 'mover', operation })
+      assert.equal(reply.status, 303)
+    }
+    assert.deepEqual(await namesOn(site, client, id), ['Sal'])
+    assert.deepEqual(await client.items(), [])
+  })
+})
