@@ -45,7 +45,7 @@ function textsAsJson(t: Translate, starts: string[], params?: Params): string {
     return found
   })
   const json = JSON.stringify(Object.fromEntries(keys.map(key => [key, t(key, params)])))
-  // Beyond Latin-1 a single character doubles what the page's text takes in memory, and its way out.
+  // One character beyond Latin-1 would make V8 store the whole page with two bytes a character.
   return json.replaceAll(/[<\u0100-\uffff]/g, found => `\\u${found.charCodeAt(0).toString(16).padStart(4, '0')}`)
 }
 
@@ -103,7 +103,7 @@ export const translator = (language: Language): Translate => translators[languag
 export const textOf = (t: Translate, { key, params, also = [] }: Said): string =>
   [t(key, params), ...also.map(one => textOf(t, one))].join(' ')
 
-/** A longer header is not a person's; the rest of it is ignored. */
+/** No browser sends a longer header, so the rest of one is ignored. */
 const maxHeaderLength = 512
 
 /** The offered language a person prefers most, by the `Accept-Language` header; Portuguese when none matches. */
@@ -137,7 +137,7 @@ const hourFormats = formats({ ...timeLooks.hour, timeZoneName: 'short' })
 const dateFormats = formats(timeLooks.day)
 const timeFormats = formats({ timeStyle: 'long' })
 
-/** `20/11/2025, 23:01 UTC`. In the server's time zone, as the other two. */
+/** `20/11/2025, 23:01 UTC`. All times here are in the server's time zone. */
 export const formatDateTime = (language: Language, date: Date): string => dateTimeFormats[language].format(date)
 
 /** `quinta-feira, 20 de novembro de 2025`. */

@@ -35,7 +35,7 @@ interface Description {
   components: { schemas: Record<string, Schema> }
 }
 
-/** The document as people read it: made here, of the same document, and with nothing from elsewhere. */
+/** Shows the OpenAPI document as a page, without any third-party script. */
 export function apiPage(app: FastifyInstance, { describe, limit }: { describe: () => object; limit: number }): void {
   const paramsIn = (code: string) =>
     code === 'rate_limited' ? { max: limit, wait: '…' } : paramsOf(code as ProblemCode)
@@ -97,7 +97,7 @@ const paragraphs = (text: string) => text.replaceAll(/[*`]/g, '').split(/\n{2,}/
 
 const nameIn = ({ $ref }: Schema) => $ref?.split('/').at(-1)
 
-/** The schema of a body; of a file what it may be. */
+/** The type of a body; for a file, its media types. */
 function mediaOf(content: Record<string, Media> = {}): string {
   const [first] = Object.values(content)
   return first?.schema?.format === 'binary' ? Object.keys(content).join(' | ') : typeOf(first?.schema)

@@ -12,13 +12,13 @@ const EVERY_MS = 1000
 const FIRST_EVERY_MS = 100
 const GROWTH = 1.5
 const ANSWER_MS = 1000
-/** A trial write. */
+/** The deadline of a trial write. */
 const TRIAL_MS = 3000
 
 const LOOK_EVERY_MS = 100
 /** The pool's watch hears from each node four times a second. */
 const SILENT_MS = 350
-/** By then the database has been asked once more. */
+/** The peers are asked after this much silence, when the database has been asked once more. */
 const ASK_PEERS_AFTER_MS = 500
 const ASK_PEERS_EVERY_MS = 500
 
@@ -35,8 +35,8 @@ interface DatabaseChange {
 }
 
 /**
- * Keeps asking whether the database answers and with which schema, so that health checks cost it nothing; once it was full, or
- * took no writes, also whether it has room again, or takes them. When it falls silent the peers are asked: is it away, or is this server alone cut off from it?
+ * Polls the database and its schema, so that health checks need no query. While it is full or read-only, a write is tried,
+ * too. When it falls silent, the peers are asked whether it is down or only this server is cut off from it.
  */
 export function startDatabaseMonitor(
   store: Store,
@@ -77,7 +77,7 @@ export function startDatabaseMonitor(
       const failure = failureName(root)
       lifecycle.databaseFailed(failure)
       if (reachable !== false) reported.clear()
-      // The first may be a wait that says nothing of its cause, which is told once a connection was refused.
+      // Each kind of failure is logged once: the first may be a timeout, and only a later one names the cause.
       const kind = root instanceof NoConnection ? `${failure} ${root.reason}` : failure
       if (!reported.has(kind)) {
         onChange({ reachable: false, failure, reason: root instanceof Error ? root.message : String(root) })
@@ -126,7 +126,7 @@ export function startDatabaseMonitor(
   }
 }
 
-/** Until it succeeds nothing changes: who asks for readiness is told of the write that was given up. */
+/** Tries a write. Until one succeeds, readiness keeps reporting the storage as full or read-only. */
 async function tryStorage(store: Store, lifecycle: Lifecycle): Promise<void> {
   const found = store.tryStorage(store.beginJob('storage trial', TRIAL_MS))
   await found.then(

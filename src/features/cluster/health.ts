@@ -3,12 +3,12 @@ import type { Lifecycle } from '../../lifecycle.ts'
 import type { Store } from '../../open-store.ts'
 import type { DbSession } from '../../store/db-session.ts'
 
-/** A peer that asks has a request waiting. */
+/** Short, because the peer that asks has a request waiting. */
 const DATABASE_MS = 250
 
 /**
- * After the JSON, so that what balancers are answered fills a packet: where only small ones come through to them, as behind a wrong
- * MTU, they hear nothing, and send their requests to another server, whose pages come through.
+ * Pads the answer to more than one packet. Behind a wrong MTU, where only small packets pass, the health check then fails as
+ * pages would, and the balancer uses another server.
  */
 const PADDING = ' '.repeat(2000)
 
@@ -25,13 +25,13 @@ export function health(app: FastifyInstance, { lifecycle, store }: { lifecycle: 
   app.get('/health', ready)
   app.get('/health/ready', ready)
 
-  // Alive is who answers at all, also while draining: a restart would help nobody.
+  // A server that answers is alive, also while it drains: a restart would not help.
   app.get('/health/live', async (_request, reply) => {
     reply.header('cache-control', 'no-store')
     return { status: 'live', reasons: [], server: lifecycle.serverName }
   })
 
-  // For the peers: whether the database answers this server right now, and takes writes. However many ask, one question is on its way.
+  // Tells peers whether this server reaches the database and can write. Concurrent requests share one ping.
   let asking: Promise<boolean> | undefined
   const ask = (db: DbSession): Promise<boolean> => {
     if (lifecycle.isDraining || lifecycle.database !== 'heard') return Promise.resolve(false)
@@ -54,7 +54,7 @@ export function health(app: FastifyInstance, { lifecycle, store }: { lifecycle: 
       reasons: answers ? [] : ['the database does not answer'],
       server: lifecycle.serverName,
       instance: lifecycle.instance,
-      // As one that a peer may send its requests to: it writes, and balancers send it some.
+      // A peer may leave its requests to this server only if it can write and balancers take it as ready.
       writes: answers && !lifecycle.isReadOnly && lifecycle.readiness().ready
     }
   })

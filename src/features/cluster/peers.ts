@@ -6,7 +6,7 @@ import type { Store } from '../../open-store.ts'
 import type { ServerRow } from './queries.ts'
 
 const UNTIL_MIGRATED_MS = 500
-/** After a heartbeat that failed the next comes so much sooner: who has a database again is soon known to have it. */
+/** After a failed heartbeat the next comes this many times sooner, so that peers soon learn of a recovery. */
 const SOONER = 6
 const HEARTBEAT_LIMIT_MS = 2000
 const LAST_LIMIT_MS = 500
@@ -14,17 +14,17 @@ const LAST_LIMIT_MS = 500
 const ANSWER_MS = 400
 
 export interface Peers {
-  /** The name of one of them whose database answers it right now; undefined when none says so in time. */
+  /** The name of a peer that reaches the database right now; undefined if none says so in time. */
   findServed(): Promise<string | undefined>
-  /** The same for one whose writes are taken, as far as it knows. */
+  /** The same for a peer that can also write. */
   findWriter(): Promise<string | undefined>
-  /** Takes this server's row along. */
+  /** Stops the heartbeats and deletes this server's row. */
   stop(): Promise<void>
 }
 
 /** Keeps this server's row in `servers` fresh while the database can be reached, and reads the others'. */
 export function startPeers(store: Store, lifecycle: Lifecycle, report: (error: unknown) => void): Peers {
-  /** By address. Which of those that were seen at one is there now, it says itself. */
+  /** The other servers by address. Restarts leave several rows for one address; the peer's answer says which is current. */
   let others = new Map<string, ServerRow[]>()
   let stopped = false
   let timer: NodeJS.Timeout | undefined
@@ -48,7 +48,7 @@ export function startPeers(store: Store, lifecycle: Lifecycle, report: (error: u
         () => undefined,
         error => ({ error })
       )
-    // Also where it cannot write: then it is to know who can.
+    // The peers are read even if the heartbeat failed: a server that cannot write has to know who can.
     const seen = await store.servers.seenSince(db, now - ASKED_MS)
     others = byAddress(seen.filter(other => other.id !== id && other.address !== '' && other.address !== address))
     lifecycle.peers = others.size
@@ -57,7 +57,7 @@ export function startPeers(store: Store, lifecycle: Lifecycle, report: (error: u
   const everyMs = heartbeatMs(store.dialect.engine)
   const plan = (afterMs: number) => {
     timer = setTimeout(() => {
-      // Whom it knew, it goes on knowing: that is what they are for while the database is away.
+      // A failure keeps the known peers, as they are needed most while the database is away.
       underWay = sendHeartbeat()
         .then(
           () => (lifecycle.isSchemaFit ? everyMs * (0.75 + Math.random() / 2) : UNTIL_MIGRATED_MS),
@@ -93,7 +93,7 @@ function byAddress(servers: ServerRow[]): Map<string, ServerRow[]> {
   return grouped
 }
 
-/** What a peer says of its database, which may be of a release that says less. */
+/** A peer's answer to /health/database. An older release may leave fields out. */
 interface DatabaseState {
   instance?: unknown
   writes?: unknown

@@ -7,7 +7,7 @@ export type ServerRow = typeof servers.$inferSelect
 
 /** `servers`: who serves on this database. */
 export const serverStore = {
-  /** Keeps a server's row fresh. @throws an error with verdict `duplicate` when another try of the same made it */
+  /** Updates or inserts a server's row. @throws an error with verdict `duplicate` when an earlier try inserted it */
   async heartbeat(db: Db, row: ServerRow): Promise<void> {
     const { id, address, seenAt } = row
     const { affectedRows } = await db.update(servers).set({ address, seenAt }).where(eq(servers.id, id))

@@ -39,7 +39,7 @@ export function whoami(app: FastifyInstance, { lifecycle, store }: IdentityOptio
   })
 }
 
-/** `/servidor`, the same for people, as on the documents' test pages. */
+/** `/servidor`: the same as a page, like the guide's test page. */
 export function serverPage(app: FastifyInstance, { lifecycle, store }: IdentityOptions): void {
   app.get('/servidor', { config: { worksInOutage: true } }, async (request, reply) => {
     const lang = languageOf(request)

@@ -4,7 +4,7 @@ import type { Store } from '../../open-store.ts'
 const EVERY_MS = 5000
 const OLD_MS = 15_000
 
-/** The nodes that all writes waited for a moment ago. It is looked for only while somebody asks, and nobody waits for that. */
+/** Returns a function that names the nodes that slowed all writes a moment ago. A call refreshes them in the background. */
 export function watchSlowNodes({ dialect }: Store): () => string[] {
   let found: string[] = []
   let foundAt = Number.NEGATIVE_INFINITY

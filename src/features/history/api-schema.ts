@@ -111,5 +111,5 @@ export const changeParams = Type.Object({
   version: Type.String({ description: 'The number of a change.', examples: ['12'] })
 })
 
-/** Those that the document names. */
+/** The named schemas of the OpenAPI document. */
 export const historySchemas = [removedSchema, sinceSchema, fieldsSchema, entrySchema, historySchema, undoSinceSchema]

@@ -47,7 +47,7 @@ export function historyApi(api: FastifyInstance, { history, carts }: { history: 
   for (const schema of historySchemas) api.addSchema(schema)
   const about = { tags: ['changes'], params: listParams }
 
-  /** Returns the ids by which programs know these items. A change may not have it; then the item itself does, if it still exists. */
+  /** Returns a function that gives an item's id in the API. Ids that the changes lack are read from the items. */
   const idsIn = async ({ db, list }: FastifyRequest, entries: readonly HistoryEntry[]) => {
     const all = entries.flatMap(({ detail }) => detail.items)
     const said = new Map<number, string>()

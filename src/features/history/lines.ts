@@ -1,7 +1,7 @@
 import { type ItemChange, isTouched } from '../../lists/change-detail.ts'
 import type { HistoryEntry } from '../../lists/history.ts'
 
-/** What is ticked within so long after the tick before is of one time in the shop. */
+/** Ticks that are less than this apart belong to one shopping trip. */
 const PAUSE_MS = 60 * 60_000
 
 /** What a page tells in one line: a change, or several ticks in a row. */
@@ -12,7 +12,7 @@ export interface HistoryLine extends HistoryEntry {
 
 const touchedIn = ({ detail }: HistoryEntry): ItemChange[] => detail.items.filter(isTouched)
 
-/** What was so already is no news. */
+/** A change that set only what was already so gets no line. */
 const didAnything = (entry: HistoryEntry): boolean => entry.detail.list !== undefined || touchedIn(entry).length > 0
 
 /** Whether a change did nothing but put items into the basket, or nothing but take them out again. */
@@ -26,10 +26,10 @@ const belongTogether = (later: HistoryEntry, earlier: HistoryEntry): boolean =>
   later.canUndo === earlier.canUndo &&
   later.at - earlier.at < PAUSE_MS
 
-/** Changes as people are told of them, the latest first, as they come. */
+/** Groups changes into the lines of the history's page. Both are ordered latest first. */
 export function linesOf(entries: readonly HistoryEntry[]): HistoryLine[] {
   const lines: HistoryLine[] = []
-  /** The latest change that was read, which is the earliest of its line. */
+  /** The previous entry of the loop, which is the earliest of its line so far. */
   let later: HistoryEntry | undefined
   for (const entry of entries.filter(didAnything)) {
     const line = lines.at(-1)

@@ -22,7 +22,7 @@ import { groupByShop, unordered } from '../../lists/shops/groups.ts'
 import { type HistoryLine, linesOf } from './lines.ts'
 import { inWords, type Known } from './words.ts'
 
-/** Entries say what their items were called then. For entries that are older than so many changes, today's names have to do. */
+/** Items get the names that they had at the time, up to this many changes back. Older entries use today's names. */
 const NEAR = 3000
 
 interface Parts {
@@ -43,7 +43,10 @@ export function historyPage(pages: FastifyInstance, { history, carts, lists, pic
   }
   type Read = Awaited<ReturnType<typeof read>>
 
-  /** Returns what puts an entry in words. A change has only the fields that it changed, so the others are looked up first. */
+  /**
+   * Returns a function that puts an entry into words. A change stores only the fields that it changed, so the others are
+   * looked up first.
+   */
   const describe = async (request: FastifyRequest, { list, all }: Read, entries: readonly HistoryEntry[]) => {
     const t = translateFor(request)
     const lang = languageOf(request)

@@ -102,7 +102,7 @@ export function inWords(entry: HistoryEntry, known: Known): string {
   return sentences.join(' ')
 }
 
-/** What an undo took back, as far as the undo itself tells: what it did, the other way round. */
+/** Reconstructs the change that an undo took back, by reversing what the undo did. */
 function undoneIn(entry: HistoryEntry): HistoryEntry {
   const { items, list, pair } = entry.detail
   const before = items.filter(isTouched).map(({ id, before, after }) => ({ id, before: after, after: before }))
@@ -171,7 +171,7 @@ const pickAmount = (content: Partial<ItemContent> | null) => ({
   ...(content?.unit !== undefined && { unit: content.unit })
 })
 
-/** Who did it is said beside the sentence: joining and leaving are one's own doing, all else is the owner's. */
+/** A member who changes their own membership joins or leaves. Any other change is the owner's. */
 function memberInWords({ detail: { member }, accountId }: HistoryEntry, { t }: Known): string {
   if (!member) return t('history.nothing')
   const { id, name, after } = member

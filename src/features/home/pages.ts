@@ -2,6 +2,6 @@ import type { FastifyInstance } from 'fastify'
 
 export function indexPage(app: FastifyInstance): void {
   app.get('/', (_request, reply) => reply.page('index'))
-  // Browsers keep it, for pages that they have not kept.
+  // The service worker caches this page, and shows it offline in place of pages that it has not cached.
   app.get('/sem-ligacao', (_request, reply) => reply.page('offline'))
 }

@@ -21,7 +21,7 @@ interface Parts {
   history: History
 }
 
-/** What the rows and buttons of a list do: each is one keyed change, sent as the state that is wanted, and can be taken back. */
+/** The buttons of a list: tick, count, delete, clear and undo. Each makes one change under a key. */
 export function listActions(pages: FastifyInstance, { carts, history }: Parts): void {
   // Their answers are too short to be worth compressing.
   const options = { compress: false, config: { form: rowForm, page: `${pages.prefix}/` } } as const
@@ -91,7 +91,7 @@ export function listActions(pages: FastifyInstance, { carts, history }: Parts): 
     const message = { key: 'list.js.counted' as const, params: { type: item?.type ?? '', amount }, also }
     return done(request, reply, version, message, {
       ...{ status, found: true, thousandths, amount },
-      // The button beside a message says what it does, not what was done.
+      // A new quantity comes from a message's button, and the script has no text of its own for that.
       ...('value' in step && { message: translateFor(request)(message.key, message.params) })
     })
   })
@@ -107,7 +107,7 @@ export function listActions(pages: FastifyInstance, { carts, history }: Parts): 
     const result = await carts.removeItems(db, list, [id], rowKey(fields, 'remove', id))
     if (result.status === 'notThere') return notThere()
     if (!('version' in result)) return refuse(request, reply, result.status)
-    // Sent twice, it was there only for the first.
+    // A repeated request no longer finds the item, and so cannot name it.
     const message: Said = item ? { key: 'list.js.removed', params: { type: item.type } } : { key: 'flash.deleted' }
     return done(request, reply, result.version, { ...message, also }, { deleted: true })
   })
@@ -134,7 +134,7 @@ export function listActions(pages: FastifyInstance, { carts, history }: Parts): 
     const version = parseVersion(fields.version)
     if (version === undefined) throw badRequest()
     const result = await history.undo(request.db, request.list, version, rowKey(fields, 'undo', version))
-    // After it: what is undone is as the checkboxes showed it, and one that was pressed since is the last word.
+    // The checkboxes are saved after the undo, so that a box that was pressed since wins over it.
     const gone = await saveTicksToo(carts, request)
     if (!('version' in result)) return refuse(request, reply, result.status)
     const { db, list } = request

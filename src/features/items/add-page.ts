@@ -19,8 +19,8 @@ import type { ListJson } from './list-json.ts'
 import { ticksAfterLogin } from './row-forms.ts'
 
 /**
- * Both forms that add: items as one writes them, or one item in fields. Without scripts the checkboxes of the rows come with
- * them. After a login these are sent again where that is needed, but do not crowd out what was typed.
+ * The two forms that add items: lines of text, or one item in fields. Without scripts the rows' checkboxes come along. If
+ * the session has ended, the ticks and the text are carried through the login.
  */
 const addForms: AnyForm = {
   fields: { ...quickForm.fields, ...entryForm.fields },
@@ -69,7 +69,7 @@ export function addItems(pages: FastifyInstance, { carts, shops, json, show }: P
     return isQuick ? addQuick(request, reply) : addOne(request, reply)
   })
 
-  /** What was added is the newest, and on the first page; in a shop's view on that. */
+  /** New items are on the first page, so that one opens next, with the same shop filter. */
   const pageOf = (request: FastifyRequest) =>
     addressOf(request.list, { page: 1, shop: filterIn(fieldsOf(request)).shop })
 
@@ -87,12 +87,12 @@ export function addItems(pages: FastifyInstance, { carts, shops, json, show }: P
     const fields = fieldsOf(request)
     const checked = entryForm.check(fields)
     if (!checked.ok) return refuseFields(request, reply, false, checked.errors)
-    // Pages ask for it; programs that know the guide's fields alone get a row for each addition.
+    // Pages ask for merging. Programs that send only the guide's fields get a row for each addition.
     const merge = typed(fields, 'merge') === '1' || fields.boxes !== undefined
     return add(request, reply, { items: [checked.value], merge, isQuick: false, left: [], others: [] })
   }
 
-  /** Some shops can be read only where they are known. */
+  /** Reads the lines. The account's shops are fetched only if the text may name one, as in `pão no Lidl`. */
   const readQuick = async ({ db, list }: FastifyRequest, text: string) => {
     const read = readEntries(text)
     const needsShops = read.ok
@@ -121,7 +121,7 @@ export function addItems(pages: FastifyInstance, { carts, shops, json, show }: P
     const { db, list } = request
     const fields = fieldsOf(request)
     const { shop } = filterIn(fields)
-    // To programs what is added again is more of it, as it always was.
+    // A person is told that an item is already there; for a program its quantity is increased.
     const isWritten = merge && !sentJson(request)
     const asked = { key: typed(fields, 'operation') || undefined, merge, isWritten, shop }
     const result = await carts.addWritten(db, list, how.items, asked)

@@ -3,7 +3,7 @@ import type { Added, Additions, Again, NewItem } from '../../lists/items.ts'
 import { formatAmount, ONE } from '../../lists/quantity.ts'
 import { isolated } from '../../text.ts'
 
-/** A message names so many items, and cuts long names: it has to fit into a cookie. */
+/** A message names only a few items and shortens long names, because it has to fit into a cookie. */
 const NAMED = 3
 const NAME_LENGTH = 30
 
@@ -47,14 +47,14 @@ export function addedMessage(
   return { ...first, ...(others.length > 0 && { also: others }) }
 }
 
-/** What became of some of the additions. */
+/** Keeps only the additions whose index passes `isPart`. */
 function partOf({ items, each }: Additions, isPart: (index: number) => boolean): Additions {
   const places = each.filter((_, index) => isPart(index))
   const changed = [...new Set(places)].filter(place => place >= 0)
   return { items: changed.map(place => items[place] as Added), each: places.map(place => changed.indexOf(place)) }
 }
 
-/** What is to buy already, and was not counted once more. @param changed those of it that got a shop or a note */
+/** The message for items that were already on the list. @param changed those of them that got a shop or a note */
 function ofAgain(again: readonly Again[], changed: readonly Added[], language: Language): Said {
   const [only] = again
   const also = gotShops(changed)
@@ -70,7 +70,7 @@ function ofAgain(again: readonly Again[], changed: readonly Added[], language: L
   return { key: 'flash.againAmount', params: { type: item.type, amount }, also }
 }
 
-/** The shops that items got which had none. */
+/** The sentence for items that had no shop and have one now. */
 function gotShops(changed: readonly Added[]): Said[] {
   const shops = changed.filter(gotShop).map(({ after }) => after?.shop ?? '')
   const [shop] = shops
@@ -90,7 +90,7 @@ const manyGotShop = (shops: readonly string[]): Said => ({
 const shopOfRow = (asked: NewItem | undefined, made: Added): string =>
   asked?.shop === '' && made.merged && !gotShop(made) ? (made.shop ?? '') : ''
 
-/** The first few, divided by points, as they may contain commas. */
+/** Joins the first few texts with dots, as they may contain commas. */
 function someOf(texts: readonly string[]): string {
   const all = [...new Set(texts)]
   const named = all.slice(0, NAMED).map(text => isolated(short(text)))

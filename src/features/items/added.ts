@@ -12,13 +12,13 @@ export interface HowAdded extends HowWritten {
   items: readonly NewItem[]
   /** What the line may mean instead. */
   others: readonly Entry[]
-  /** That of the page on which it was written. */
+  /** The shop whose view the items were written in. */
   shop?: string | undefined
 }
 
 type Result = Done<Additions> | { status: 'again'; again: readonly Again[] }
 
-/** The items that were asked for, as they were completed, and what became of them. */
+/** Returns the additions, and the items with what the rules filled in, such as their usual shop. */
 function settle(result: Result, { items }: Pick<HowAdded, 'items'>) {
   const added: Additions = 'items' in result ? result : { items: [], each: items.map(() => -1), again: result.again }
   const settled = items.map((item, index) => {
@@ -28,7 +28,7 @@ function settle(result: Result, { items }: Pick<HowAdded, 'items'>) {
   return { added, settled }
 }
 
-/** Of each item that was asked for the one on the list that it became, or that was there already. */
+/** For each item that was asked for, the id of its row, whether that is new or was there already. */
 const idsIn = ({ items, each, again = [] }: Additions): (number | null)[] =>
   each.map((place, index) => items[place]?.id ?? again.find(one => one.index === index)?.item.id ?? null)
 
@@ -66,7 +66,7 @@ export function tellAdded(request: FastifyRequest, json: ListJson, result: Resul
   }
 }
 
-/** There is room for one button: the likeliest. */
+/** Chooses the button beside the message, which has room for only one. */
 function offerFor(
   place: Place,
   { items, again = [] }: Additions,

@@ -14,7 +14,7 @@ import type { ItemRef } from '../../lists/ids.ts'
 import type { Added, Carts, Done } from '../../lists/items.ts'
 import type { AddedItemJson, ClearingBody, CopyBody, FillingBody, ItemsToAddBody, MoveBody } from './api-schema.ts'
 
-/** What cannot be an id is the name of nothing, and is said to be missing as such. */
+/** A text that cannot be an id is kept, so that the answer reports it as missing. */
 const refOf = (text: string): ItemRef => parseItemRef(text) ?? text
 
 function listIn(text: string): ListId {
@@ -23,7 +23,7 @@ function listIn(text: string): ListId {
   return list
 }
 
-/** The same id for two items of one request: each that is not the first. */
+/** The problem for a request that gives one id to several items. It points at each repetition. */
 function namedTwice(items: ItemsToAddBody['items']): Problem {
   const fields = items.flatMap(({ id }, place) =>
     id !== undefined && items.findIndex(other => other.id === id) < place
@@ -33,7 +33,7 @@ function namedTwice(items: ItemsToAddBody['items']): Problem {
   return new Problem('id_taken', { text: 'problem.id_taken.twice', fields })
 }
 
-/** What is done to several items of a list by one request, as one change: one undo takes it back. */
+/** The routes that change several items in one change, which one undo takes back. */
 export function manyItemsApi(api: FastifyInstance, { carts, history }: { carts: Carts; history: History }): void {
   interface Action {
     operationId: string
@@ -199,7 +199,7 @@ export function manyItemsApi(api: FastifyInstance, { carts, history }: { carts: 
   )
 }
 
-/** What additions became, in their order, as the change left it. */
+/** The added items in the order of the request, as the change left them. */
 export async function additionsAsJson(
   request: FastifyRequest,
   history: History,

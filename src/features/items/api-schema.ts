@@ -184,7 +184,7 @@ const itemsSchema = Type.Object(
   { $id: 'Items', description: 'Items of a list, a page of them.' }
 )
 
-/** Those that the document names. */
+/** The named schemas of the OpenAPI document. */
 export const itemSchemas = [
   itemJsonSchema,
   newItemSchema,

@@ -7,7 +7,7 @@ import type { Entries, LineError } from '../../lists/quick-entry/entries.ts'
 export const itemsIn = ({ entries, texts }: Entries & { ok: true }): NewItem[] =>
   entries.map((entry, index) => ({ ...itemOf(entry), written: texts[index] ?? '' }))
 
-/** What its field says of a text that cannot be read: the first mistake, with its line where there are several. */
+/** The error for a text that cannot be read: its first mistake, with the line's number where that helps. */
 export function errorIn(errors: readonly LineError[], t: Translate): FieldError {
   const [{ line, error } = { line: 1, error: { key: 'field.required' as const } }] = errors
   if (errors.length === 1 && line === 1) return error

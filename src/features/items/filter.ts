@@ -6,7 +6,7 @@ import { isFarLonger, MAX_TEXT } from '../../text.ts'
 
 /** Which part of a list a page shows. */
 export interface Filter {
-  /** Counted from 1. Of a number that is too high the last page is shown. */
+  /** Counted from 1. A number that is too high shows the last page. */
   page: number
   /** Only what is bought there; undefined: in any shop. */
   shop: string | undefined
@@ -15,7 +15,7 @@ export interface Filter {
 /** Reads `?loja=Lidl` as that shop alone, and `?loja=` as what may be bought anywhere. Forms have the same as hidden fields. */
 export function filterIn(fields: unknown): Filter {
   const { pagina, loja } = fields as RawForm
-  // No shop is called that, and to compare it with others would take long.
+  // No shop has such a long name, and comparing it would be slow.
   if (typeof loja === 'string' && isFarLonger(loja, MAX_TEXT)) throw badRequest('bad_field')
   return { page: parseId(pagina) ?? 1, shop: typeof loja === 'string' ? loja : undefined }
 }

@@ -59,7 +59,7 @@ export async function guestPage(
     })
   }
 
-  /** What was written is added under a key of its own, made of it, so that another text from the same page is another addition. */
+  /** Adds what a guest wrote. The key includes the text, so another text from the same page is another addition. */
   const add = async (request: FastifyRequest, reply: FastifyReply, fields: RawForm, entry: string) => {
     const page = (wrong: Wrong) => show(request, reply, entry, wrong)
     const read = readEntries(entry)

@@ -17,7 +17,7 @@ import { respondRemoved } from './removed-items.ts'
 
 type FieldName = keyof typeof entryForm.fields
 
-/** What goes along with it: what the page showed in each field, and which of two values is chosen. */
+/** The item's form. `seen_…` is what a field showed at first, `pick_…` which value was chosen after a conflict. */
 const sentForm: AnyForm = {
   fields: entryForm.fields,
   hidden: [
@@ -26,14 +26,14 @@ const sentForm: AnyForm = {
   ]
 }
 
-/** Two wrote into one field: both values, as people read them. */
+/** A field that two people changed, with both values as they are shown. */
 interface Choice {
   field: FieldName
   theirs: string
   yours: string
 }
 
-/** The page on which one item is changed. What was not changed on it is not sent, and so never takes back another's change. */
+/** The page that edits one item. Only changed fields are saved, so others' changes of the rest stay. */
 export function itemPage(
   pages: FastifyInstance,
   { carts, history, hasPictures }: { carts: Carts; history: History; hasPictures: boolean }
@@ -51,7 +51,7 @@ export function itemPage(
     item: FoundItem
     /** What is in the fields. */
     form: Record<string, string>
-    /** What was there before they were changed, where that is not what the item has now. */
+    /** What the fields showed at first. By default, the item's present values. */
     seen?: Record<string, string>
     choices: Choice[]
   }

@@ -16,7 +16,7 @@ import { asShown, type ShownRow, showList } from './shown-list.ts'
 export interface Typed {
   entry: string
   form: Record<string, string> & { operation: string }
-  /** Whether the form for items as one writes them was sent, not that with a field for each thing. */
+  /** Whether the list's text field was sent, and not the form with separate fields. */
   isQuick: boolean
 }
 
@@ -27,7 +27,7 @@ export function typedIn(raw: RawForm, isQuick: boolean): Typed {
 
 export type ShowList = ReturnType<typeof listHtml>
 
-/** Returns what renders the page of a list, or that with a field for each thing: whichever has the form that was sent. */
+/** Returns a function that renders the list's page, or the new-item page if its form was sent. */
 export function listHtml({ carts }: { carts: Carts }) {
   return async (request: FastifyRequest, reply: FastifyReply, was: Typed, wrong: Wrong) => {
     const { list } = request

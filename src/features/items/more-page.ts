@@ -16,7 +16,7 @@ import { rowForm, rowKey } from './row-forms.ts'
 
 const moreForm: AnyForm = { ...rowForm, hidden: [...rowForm.hidden, OFFERS.field] }
 
-/** What the button beside a message adds: more of what is on the list, or what a line meant instead. */
+/** Handles a message's button that adds items: more of what is on the list, or the other reading of a line. */
 export function addOffered(pages: FastifyInstance, { carts, json }: { carts: Carts; json: ListJson }): void {
   const options = { compress: false, config: { form: moreForm, page: `${pages.prefix}/` } } as const
   pages.post(`/${OFFERS.page}`, options, async (request, reply) => {

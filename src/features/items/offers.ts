@@ -4,10 +4,10 @@ import { listAsText, type TextItem } from '../../lists/as-text.ts'
 import type { Again, NewItem } from '../../lists/items.ts'
 import { amountBeside } from '../../lists/quantity.ts'
 
-/** A button beside a message adds items: here, and by this one field. */
+/** The route and the field to which a message's button posts the items that it adds. */
 export const OFFERS = { page: 'mais', field: 'linhas' }
 
-/** Of what a button adds: a message has to fit into a cookie. */
+/** The most that a button may carry, because its message has to fit into a cookie. */
 const MAX_BYTES = 1500
 
 type Wanted = Pick<TextItem, 'name' | 'thousandths' | 'unit' | 'shop'>
@@ -41,7 +41,7 @@ export function offered(value: string): { ids: string[]; text: string } | undefi
   return text === undefined ? undefined : { ids: ids.split(',').filter(Boolean), text }
 }
 
-/** To add all the same what is to buy already; where another quantity was written, to have that. */
+/** The button for items that are already on the list: it adds more of them, or sets the quantity that was written. */
 export function moreOf(place: Place, again: readonly Again[]): FlashAction | undefined {
   const items = again.map(({ asked: { thousandths }, item: { type: name, unit, shop } }) => ({
     ...{ name, thousandths, unit, shop }
@@ -56,7 +56,7 @@ export function moreOf(place: Place, again: readonly Again[]): FlashAction | und
   return { key: 'offer.quantity', params: { amount }, path: `${place.base}/quantidade`, name: 'step', value }
 }
 
-/** To have a line read otherwise: as several items, or as one. */
+/** The button that reads a line the other way: as several items, or as one. */
 export const otherReading = (place: Place, items: readonly Wanted[], insteadOf: readonly number[]) =>
   toAdd(
     place,
@@ -65,6 +65,6 @@ export const otherReading = (place: Place, items: readonly Wanted[], insteadOf: 
     insteadOf
   )
 
-/** To buy it wherever, not where it was bought last. */
+/** The button that takes the remembered shop off a new item. */
 export const anywhere = (place: Place, { type: name, thousandths, unit }: NewItem, insteadOf: readonly number[]) =>
   toAdd(place, { key: 'list.anywhere' }, [{ name, thousandths, unit, shop: '' }], insteadOf)

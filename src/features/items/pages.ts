@@ -21,7 +21,7 @@ interface Parts {
   json: ListJson
 }
 
-/** A line as the fields have it, written in the view of a shop or not. One that says more than one item is a name. */
+/** Splits a line into the fields of the new-item form. A text that is not exactly one item becomes the name. */
 function fieldsOfLine(query: RawForm, language: Language): RawForm {
   const { type, thousandths, unit, shop, note } = entryForm.fields
   const text = typed(query, 'entry')
@@ -53,7 +53,7 @@ export function listPage(pages: FastifyInstance, { carts, shops, json }: Parts):
     })
   })
 
-  /** An item with a field for each thing. Who began to write it in the list's one field goes on with it here. */
+  /** The form with separate fields. It begins with what was typed into the list's text field. */
   pages.get<{ Querystring: RawForm }>('/novo', { config: { needs: 'writer' } }, async (request, reply) => {
     const begun = fieldsOfLine(request.query, languageOf(request))
     return show(request, reply, typedIn(begun, false), nothingWrong)

@@ -9,7 +9,7 @@ import { amountBeside } from '../../lists/quantity.ts'
 import { backTo, carried } from './filter.ts'
 import { PENDING_PAGE, pendingIn } from './row-forms.ts'
 
-/** Scripts keep what was tapped for as long. A day later these ticks would remove what others wrote anew. */
+/** Older ticks are dropped: others may have put the same items on the list again since. */
 const PENDING_MS = 30 * 60_000
 
 /** After a login: shows what was ticked, without scripts, on a page whose session had ended. One press saves it. */

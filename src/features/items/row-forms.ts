@@ -72,7 +72,7 @@ export function ticksOf(fields: RawForm): { done: number[]; open: number[] } | u
 /** The page, below that of the list, on which one saves what was ticked before a login. */
 export const PENDING_PAGE = 'marcados'
 
-/** What was ticked and unticked, and when, as an address carries it over a login: short, as balancers refuse long ones. */
+/** Puts the ticks and their time into a query that survives a login. It is short, as balancers refuse long URLs. */
 export function ticksAfterLogin(raw: RawForm): AfterLogin {
   const { done, open } = (raw.boxes !== undefined && ticksOf(raw)) || { done: [], open: [] }
   if (done.length + open.length === 0) return {}

@@ -33,7 +33,7 @@ export interface ShownRow {
 }
 
 interface ShownList {
-  /** Where something is still to be bought, also what this page leaves out. */
+  /** The shops that have open items, on any page of the list. */
   shops: string[]
   groups: { shop: string; rows: ShownRow[] }[]
   done: ShownRow[]

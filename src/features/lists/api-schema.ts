@@ -69,7 +69,7 @@ export const listChangesSchema = Type.Object(
   }
 )
 
-/** Those that the document names. */
+/** The named schemas of the OpenAPI document. */
 export const listSchemas = [
   listSchema,
   removedListSchema,

@@ -49,7 +49,7 @@ export function listsPage(app: FastifyInstance, { lists, carts }: { lists: Lists
     })
   )
 
-  /** Where who logs in goes on: the list that was open last in this browser. */
+  /** Redirects to the list that was open last in this browser. A login leads here. */
   app.get('/listas/ultima', async (request, reply) => {
     const { id } = getAccount(request)
     const last = lastListOf(request, id)

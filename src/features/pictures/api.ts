@@ -30,9 +30,9 @@ import type { Pictures } from '../../lists/pictures/rules.ts'
 const PICTURES = `${ITEM}/pictures`
 const PICTURE = `${PICTURES}/:picture`
 
-/** What a picture may be said to be. It is what its bytes are. */
-const SAID = /^\s*(?:image\/[\w.+-]+|application\/octet-stream)\s*(?:;|$)/i
-const SAID_TYPES = ['image/jpeg', 'image/png', 'image/webp', 'application/octet-stream']
+/** The accepted Content-Types. The picture's format is detected from its bytes. */
+const ACCEPTED_TYPE = /^\s*(?:image\/[\w.+-]+|application\/octet-stream)\s*(?:;|$)/i
+const DOCUMENTED_TYPES = ['image/jpeg', 'image/png', 'image/webp', 'application/octet-stream']
 const JPEG = 'image/jpeg'
 
 const bytes = (description: string) => Type.Unsafe<unknown>({ type: 'string', format: 'binary', description })
@@ -66,7 +66,7 @@ interface Parts {
   room: UploadRoom
 }
 
-/** What is wrong with the picture that was sent, as one field: the body is nothing else. */
+/** A problem that names the whole body as the wrong field. */
 const refused = (code: ProblemCode, error: FieldError): Problem =>
   new Problem(code, { fields: [{ field: 'body', in: 'body', pointer: '', error }], params: paramsOf(code) })
 
@@ -202,7 +202,7 @@ export function picturesApi(api: FastifyInstance, { carts, pictures, history, ro
   )
 
   api.register(async senders => {
-    rawUploads(senders, room, SAID)
+    rawUploads(senders, room, ACCEPTED_TYPE)
 
     senders.post<{ Body: Upload | undefined }>(
       PICTURES,
@@ -214,7 +214,9 @@ export function picturesApi(api: FastifyInstance, { carts, pictures, history, ro
           description: `The body is the picture itself: JPEG, PNG or WebP of up to ${MAX_SENT_MB} MB and 50 million pixels. What it is is decided by what is in it. Kept is a JPEG made of it: upright, at most 1,600 pixels on each side, without place and time. The same picture again is there once. An item has up to ${MAX_OF_ITEM}, an account up to ${MAX_OF_ACCOUNT}.`,
           params: itemParams,
           headers: ifMatchHeaders,
-          body: { content: Object.fromEntries(SAID_TYPES.map(type => [type, { schema: bytes('The picture.') }])) },
+          body: {
+            content: Object.fromEntries(DOCUMENTED_TYPES.map(type => [type, { schema: bytes('The picture.') }]))
+          },
           response: answers(
             [
               {

@@ -161,11 +161,11 @@ export async function picturesPage(pages: FastifyInstance, { carts, pictures, ro
     })
   })
 
-  /** A form that is too large is not read, and so is its token. None is needed, as nothing is done but to say so. */
+  /** A form that is too large is not read, nor is its CSRF token. None is needed, as this only shows the error. */
   async function refuseTooLarge(error: FastifyError, request: FastifyRequest, reply: FastifyReply) {
     if (error.code !== 'too_large') throw error
     if (request.outage) throw request.outage
-    // The door opens for forms that were read.
+    // The hook that sets `request.list` has not run, because reading the body failed.
     request.list = await findList(request)
     const item = await find(request)
     return refuseFile(reply, item, 413, error.code, { key: 'picture.tooLarge', params: { max: MAX_SENT_MB } })
@@ -176,7 +176,7 @@ export async function picturesPage(pages: FastifyInstance, { carts, pictures, ro
 export function picturesCopy(members: FastifyInstance, { pictures }: { pictures: Pictures }): void {
   members.get('/conta/fotografias.zip', { compress: false }, async (request, reply) => {
     const all = pictures.allOf(request.db, getAccount(request).id)
-    // Read before the answer begins: where there is nothing to read from, it is that of any picture.
+    // The first picture is read before the headers are sent, so that a folder that is away is still a 503.
     const first = await all.next().catch(error => {
       throw error instanceof FilesError ? picturesAway(error) : error
     })
@@ -190,7 +190,7 @@ export function picturesCopy(members: FastifyInstance, { pictures }: { pictures:
 
 type Copied = Awaited<ReturnType<ReturnType<Pictures['allOf']>['next']>>
 
-/** Under the names by which the copy of all data knows them. */
+/** Names each file by its hash, as the account's JSON copy refers to it. */
 async function* entriesOf(
   { value, done }: Copied,
   rest: ReturnType<Pictures['allOf']>

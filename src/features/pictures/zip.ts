@@ -13,7 +13,7 @@ export async function* zip(entries: AsyncIterable<ZipEntry>): AsyncGenerator<Buf
   let offset = 0
   for await (const { name, content, at } of entries) {
     const path = Buffer.from(name)
-    // From the version needed to the length of what is extra: the same in both headers.
+    // The fields from "version needed" to "extra field length" are the same in the local and the central header.
     const about = Buffer.alloc(26)
     about.writeUInt16LE(20, 0)
     about.writeUInt16LE(timeOf(at), 6)

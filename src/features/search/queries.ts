@@ -43,7 +43,7 @@ export const searchStore = {
       .orderBy(desc(items.id))
       .limit(limit),
 
-  /** Also those that were put away. */
+  /** The account's own lists, archived ones too. */
   lists: async (db: Db, accountId: number): Promise<ListRow[]> =>
     db
       .select({ id: lists.id, firstOf: lists.firstOf, name: lists.name, putAwayAt: lists.putAwayAt })

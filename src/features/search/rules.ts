@@ -4,9 +4,9 @@ import type { DbSession } from '../../store/db-session.ts'
 import { fold } from '../../text.ts'
 import type { ItemRow, ListRow } from './queries.ts'
 
-/** Items that are shown; whoever has more writes more. */
+/** The most results that are shown. */
 const MAX_FOUND = 100
-/** Items that are looked through, the newest ones, and how many at a time. */
+/** How many of the newest items are searched, and how many are read at a time. */
 const MAX_READ = 50_000
 const PART = 2000
 

@@ -9,7 +9,7 @@ export function readName(given: string, isShop: boolean): { value: string; error
   if (hasControl(given)) return { value: given, error: { key: 'field.controlCharacters' } }
   const value = withoutUnseen(given).trim()
   if (!isVisible(value) || fold(value) === '') return { value, error: { key: 'field.required' } }
-  // One field of an item names several shops so.
+  // In an item's shop field a comma separates shops, so no shop's name has one.
   return isShop && value.includes(',') ? { value, error: { key: 'field.invalid' } } : { value }
 }
 
@@ -30,12 +30,12 @@ export function readNames(field: 'shops' | 'items', given: readonly string[]): s
   return names
 }
 
-/** What is left of a request beside the names that it sets, whatever white space is between them. */
+/** Bytes of a request that are reserved for the JSON around the names. */
 const ROOM = 1024
-/** As a program may write it: all but ASCII escaped. */
+/** A name's largest size in JSON: with everything but ASCII escaped. */
 const sizeOf = (name: string): number => JSON.stringify(name).replace(/[^ -~]/g, '\\u0000').length + ', '.length
 
-/** Of names in order those that can be sent back as the order: what no request could name, as some rows have it, is left out. */
+/** Keeps the names that a PUT can send back: the valid ones, and as many as fit into one request. */
 export function settable(names: readonly string[], isShop: boolean): string[] {
   const fit = names.filter(
     name => (isShop && name === '') || (!isLonger(name, MAX_TEXT) && !readName(name, isShop).error)

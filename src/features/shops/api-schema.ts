@@ -110,7 +110,7 @@ export const shopQuery = Type.Object(
   { additionalProperties: false }
 )
 
-/** Those that the document names. */
+/** The named schemas of the OpenAPI document. */
 export const shopSchemas = [
   shopSchema,
   walkSchema,

@@ -18,7 +18,7 @@ function shopIn(request: FastifyRequest): string {
   return value
 }
 
-/** In which order an account goes to shops, and through them. It is not a list's, and no change of one. */
+/** The order of an account's shops, and of the items in each. It belongs to no list and has no history. */
 function ordersApi(api: FastifyInstance, shops: Shops): void {
   const about = { tags: ['shops'] }
   const setting = {
@@ -44,7 +44,7 @@ function ordersApi(api: FastifyInstance, shops: Shops): void {
     return found && { version: found.version, shop: found.shop, items: settable(found.names, false) }
   }
 
-  /** @param now the order as it is, for who did not know */
+  /** @param now reads the present order, for the answer to a stale If-Match */
   const set = async (
     request: FastifyRequest,
     reply: FastifyReply,

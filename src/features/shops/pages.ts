@@ -14,7 +14,7 @@ const PAGE = '/lojas'
 const pageOf = (shop: string) => (shop === '' ? PAGE : `${PAGE}?loja=${encodeURIComponent(shop)}`)
 const SHORT = { compress: false } as const
 
-/** A name with what its buttons send: up, before the one above; down, before the one after next, or to the end. */
+/** The rows of the page. "Up" puts a name before the one above, "down" before the one after next, or at the end. */
 const asRows = (names: readonly string[]) =>
   names.map((name, index) => ({
     name,

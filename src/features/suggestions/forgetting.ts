@@ -7,7 +7,10 @@ export interface Forgetful {
   shops: Pick<Shops, 'forgetName'>
 }
 
-/** Forgets names, in the order of each shop, too, but for those that were bought again after `seen`. How many were there. */
+/**
+ * Removes names from the suggestions and from the shops' orders, unless they were bought again after `seen`. Returns how
+ * many were removed.
+ */
 export async function forgetNames(
   { suggestions, shops }: Forgetful,
   db: DbSession,
@@ -20,7 +23,7 @@ export async function forgetNames(
   for (const name of names) {
     const wasThere = await suggestions.forget(db, accountId, name, seen)
     if (wasThere) count += 1
-    // Sent again after an answer that was lost, what is left of the name goes, too.
+    // A first try may have failed between the two steps, so a name that is already gone is taken out of the orders, too.
     if (wasThere || !(await suggestions.knows(db, accountId, name))) gone.push(name)
   }
   if (gone.length > 0) await shops.forgetName(db, accountId, other => gone.some(name => isSameName(other, name)))

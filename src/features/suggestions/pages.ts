@@ -13,10 +13,10 @@ import type { Suggestion } from './rules.ts'
 import { forgetNameForm, parseMoment } from './schema.ts'
 
 const ADDRESS = '/sugestoes'
-/** People have the page of their list; this one was for the first. */
+/** Browsers are sent on to the regulars of their first list. */
 const PAGE = '/carrinho/habituais'
 
-/** What an account buys, for the script of the list; and the address under which a program forgets one name of it. */
+/** Suggestions as JSON for the list's script, and the route by which a program forgets one name. */
 export function suggestionsPage(app: FastifyInstance, parts: Forgetful): void {
   app.get<{ Querystring: RawForm }>(ADDRESS, (request, reply) => {
     const query = queryOf(request.query)

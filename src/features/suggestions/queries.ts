@@ -3,7 +3,7 @@ import { type Db, padded } from '../../store/db.ts'
 import { remembered } from '../../store/tables.ts'
 
 const HALF_LIFE_MS = 30 * 24 * 60 * 60_000
-/** Any moment before the first purchase. Numbers last for a thousand half-lives from here: until 2108. */
+/** Scores count from here. They fit a double for a thousand half-lives: until 2108. */
 const EPOCH = Date.UTC(2026, 0, 1)
 
 /**
@@ -53,7 +53,7 @@ export const rememberedStore = {
   beginningWith: (db: Db, accountId: number, start: string, limit: number) =>
     bestWhere(db, and(isOf(accountId), beginsWith(start)), limit),
 
-  /** Those of these folded names that are remembered. */
+  /** Looks up these folded names. */
   named: async (db: Db, accountId: number, names: readonly string[]): Promise<ShownName[]> =>
     names.length === 0
       ? []
@@ -62,7 +62,7 @@ export const rememberedStore = {
           .from(remembered)
           .where(and(isOf(accountId), inArray(folded, padded(names)))),
 
-  /** Those with a word that begins with it; those that begin with it themselves come first. */
+  /** The names with a word that begins with `start`. Those where it is the first word come first. */
   async withWordBeginning(db: Db, accountId: number, start: string, limit: number): Promise<ShownName[]> {
     const literal = start.replace(/[!%_]/g, '!$&')
     const begins = beginsWith(start)
@@ -87,12 +87,15 @@ export const rememberedStore = {
       .limit(limit)
   },
 
-  /** Bought once more: its score is added to what there was, the rest replaces it. @throws an error with verdict `duplicate` when another server was the first just now */
+  /**
+   * Adds to a name's score and replaces its other fields, or inserts it.
+   * @throws an error with verdict `duplicate` when another server has just inserted it
+   */
   async add(db: Db, bought: RememberedName): Promise<void> {
     if (!(await rememberedStore.addTo(db, bought))) await db.insert(remembered).values(bought)
   },
 
-  /** The same of a name that is there; whether it is. */
+  /** Like `add`, but never inserts. Returns whether the name was there. */
   async addTo(db: Db, { accountId, folded, ...bought }: RememberedName): Promise<boolean> {
     const { affectedRows } = await db
       .update(remembered)
@@ -101,7 +104,7 @@ export const rememberedStore = {
     return affectedRows > 0
   },
 
-  /** The last time that it was bought counts no more; a name that has no other is forgotten. */
+  /** Takes the latest purchase off a name's score, and deletes the name if that was the only one. */
   async takeBack(db: Db, accountId: number, name: string): Promise<void> {
     const [known] = await db.select({ score, boughtAt }).from(remembered).where(isOne(accountId, name))
     if (!known) return
@@ -115,11 +118,11 @@ export const rememberedStore = {
   has: async (db: Db, accountId: number, name: string): Promise<boolean> =>
     (await db.select({ folded }).from(remembered).where(isOne(accountId, name))).length > 0,
 
-  /** Whether it was there, and not bought again after `seen`. */
+  /** Deletes a name unless it was bought again after `seen`. Returns whether it did. */
   remove: async (db: Db, accountId: number, name: string, seen: number): Promise<boolean> =>
     (await db.delete(remembered).where(and(isOne(accountId, name), lte(boughtAt, seen)))).affectedRows > 0,
 
-  /** All but the best `keep` go; how many went. */
+  /** Deletes all but the best `keep` names. Returns how many it deleted. */
   async trim(db: Db, accountId: number, keep: number): Promise<number> {
     const [first] = await db
       .select({ folded, score })

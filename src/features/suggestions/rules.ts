@@ -11,14 +11,14 @@ import { type ShownName, scoreOf } from './queries.ts'
 /** Names that are remembered of one account; those with the lowest scores go. */
 const MAX_NAMES = 10_000
 const SUGGESTED = 8
-/** With fewer characters too many words begin. */
+/** A shorter text matches only the beginning of a name, as it would match too many other words. */
 const WORD_LENGTH = 3
-/** How often, on average, an account's names are counted after one was added. */
+/** An account's names are trimmed after one in so many additions, at random. */
 const TRIM_EVERY = 100
-/** Remembering may be behind so much, as while the database is away; what comes then is not remembered. */
+/** The longest queue. Further names are dropped, as while the database is away. */
 const MAX_WAITING = 500
 const LIMIT_MS = 2000
-/** Between two, so that a rush leaves the database to those who wait: at most some hundred names a second. */
+/** The pause between two names, which leaves the database to the requests that people wait for. */
 const PAUSE_MS = 5
 
 /** What is remembered of an item that was bought. */
@@ -37,7 +37,7 @@ export interface Suggestion extends Bought {
 /** Changes that may take single items off a list: an addition does where it is another reading of a text. */
 const TAKING: readonly ChangeKind[] = ['add', 'remove', 'clear', 'undo']
 
-/** What happened to an item. Of what is deleted and was not bought, its last addition counts no more. */
+/** What happened to an item. `deleted` means without being bought, and takes its last addition off the score. */
 type Why = 'added' | 'bought' | 'deleted'
 
 export type Suggestions = ReturnType<typeof suggestionRules>
@@ -106,7 +106,7 @@ export function suggestionRules({ remembered, beginJob }: Store, report: (error:
   }
 
   return {
-    /** What the account may mean by the beginning of a name, or of a word in it: one query. Of nothing, what it buys most. */
+    /** Completes the beginning of a name, or of a word in it, in one query. An empty text gives what is bought most. */
     async suggest(db: DbSession, accountId: number, text: string, limit = SUGGESTED): Promise<Suggestion[]> {
       const start = foldName(text)
       const ask =
@@ -118,7 +118,7 @@ export function suggestionRules({ remembered, beginJob }: Store, report: (error:
       return (await ask).map(asSuggestion)
     },
 
-    /** What was put on a list. Returns at once: it is remembered afterwards, one after the other, or not at all. */
+    /** Queues items that were put on a list, and returns at once. */
     remember: (accountId: number, added: readonly Bought[], at = Date.now()): void =>
       put(accountId, added, at, 'added'),
 

@@ -21,7 +21,7 @@ const PAGE = '/habituais'
 /** Names on one page; the others are found by writing. */
 const SHOWN = 60
 
-/** The boxes, each with an item as one would write it, and when the latest of them was bought. */
+/** Each `entry` is a checkbox with an item as a line of text. `seen` is when the latest of them was bought. */
 const usualForm: AnyForm = { fields: {}, hidden: ['operation', 'seen'], repeated: ['entry'] }
 
 interface Parts extends Forgetful {
@@ -75,7 +75,7 @@ export function usualPage(pages: FastifyInstance, { suggestions, shops, carts }:
     const fields = fieldsOf(request)
     const entries = entriesIn(fields)
     if (entries.length === 0) return refuseNone(request, reply)
-    // Whoever comes back to the page may mark others.
+    // The key includes the items, as somebody may go back to the page and select others.
     const key = pageKey(fields, 'usual', ...textsIn(fields).map(String))
     const result = await carts.addWritten(db, list, entries.map(itemOf), { key, merge: true, isWritten: true })
     if (result.status === 'again') {
@@ -121,7 +121,7 @@ export function usualPage(pages: FastifyInstance, { suggestions, shops, carts }:
 
 const textsIn = ({ entry = [] }: RawForm): unknown[] => [entry].flat()
 
-/** @throws AppError bad_field for what no box of ours says */
+/** @throws AppError bad_field for values that the page's checkboxes never send */
 function entriesIn(fields: RawForm): Entry[] {
   const texts = textsIn(fields)
   if (texts.length > SHOWN) throw badRequest('bad_field')

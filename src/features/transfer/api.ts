@@ -31,9 +31,9 @@ import type { Shops } from '../../lists/shops/rules.ts'
 import { exportQuery, IMPORT_TEXT, importQuery, transferSchemas } from './api-schema.ts'
 import { fileTypes, readAllForFile, readForFile, sendLists } from './list-files.ts'
 
-/** What a file may be said to be. It is what is in it. */
-const SAID = /^\s*(?:text\/[\w.+-]+|application\/[\w.+-]+)\s*(?:;|$)/i
-const SAID_TYPES = ['text/plain', 'text/csv', 'application/json', 'application/octet-stream']
+/** The accepted Content-Types. The file's format is detected from its content. */
+const ACCEPTED_TYPE = /^\s*(?:text\/[\w.+-]+|application\/[\w.+-]+)\s*(?:;|$)/i
+const DOCUMENTED_TYPES = ['text/plain', 'text/csv', 'application/json', 'application/octet-stream']
 
 interface Parts {
   carts: Carts
@@ -45,7 +45,7 @@ interface Parts {
 
 const refused = (error: FieldError): Problem => invalid({ field: 'body', in: 'body', pointer: '', error })
 
-/** Lists as files: taken along, and brought back. */
+/** Exports lists as files, and imports them. */
 export function transferApi(api: FastifyInstance, { carts, lists, importing, shops, room }: Parts): void {
   for (const schema of transferSchemas) api.addSchema(schema)
   const file = Type.Unsafe<unknown>({ type: 'string', format: 'binary', description: 'The file.' })
@@ -91,7 +91,7 @@ export function transferApi(api: FastifyInstance, { carts, lists, importing, sho
   )
 
   api.register(async senders => {
-    rawUploads(senders, room, SAID)
+    rawUploads(senders, room, ACCEPTED_TYPE)
 
     senders.post<{ Body: Upload | undefined }>(
       '/import',
@@ -103,7 +103,7 @@ export function transferApi(api: FastifyInstance, { carts, lists, importing, sho
           description: IMPORT_TEXT,
           querystring: importQuery,
           headers: writeHeaders,
-          body: { content: Object.fromEntries(SAID_TYPES.map(type => [type, { schema: file }])) },
+          body: { content: Object.fromEntries(DOCUMENTED_TYPES.map(type => [type, { schema: file }])) },
           response: answers(
             [
               { description: 'With `preview`: what would be made.', body: ref('ListsInFile') },

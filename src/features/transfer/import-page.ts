@@ -26,9 +26,9 @@ const importForm = formOf(Type.Object({ text: ownText({ label: 'import.text', mu
   hidden: ['operation', 'do', 'name', 'decimal']
 })
 const TEXT = importForm.fields.text.name
-/** The text on its way back from the page: in UTF-8 it may be longer than its file, and each line ends with two characters. */
+/** The preview sends the text back, which may be longer than its file: it is UTF-8, and its lines end with CRLF. */
 const MAX_TEXT_BYTES = 2 * MAX_FILE
-/** Of each list, and of what was not understood: the rest is counted. */
+/** The preview shows so many items of each list, and so many unread lines. It counts the rest. */
 const SHOWN = 50
 
 interface Parts {
@@ -40,7 +40,7 @@ interface Parts {
 /** What the form had, and what it was read as. */
 interface Given {
   text: string
-  /** For lists that have none in the file. */
+  /** The name for lists that have none in the file. */
   name: string
   read?: ReadFile
 }
@@ -131,7 +131,7 @@ export async function importPage(members: FastifyInstance, { importing, shops, r
     })
   })
 
-  /** A form that is too large is not read, and so is its token. None is needed, as nothing is done but to say so. */
+  /** A form that is too large is not read, nor is its CSRF token. None is needed, as this only shows the error. */
   async function refuseUnread(error: FastifyError, request: FastifyRequest, reply: FastifyReply) {
     if (error.code !== 'too_large' && error.code !== 'busy') throw error
     if (request.outage) throw request.outage
@@ -144,7 +144,7 @@ export async function importPage(members: FastifyInstance, { importing, shops, r
   }
 }
 
-/** Lists that were brought go again, all at once. */
+/** Undoes an import: deletes all lists that it made. */
 export function importUndo(pages: FastifyInstance, { importing }: { importing: Importing }): void {
   pages.post(
     `${PAGE}/:list/anular`,
@@ -166,7 +166,7 @@ export function importUndo(pages: FastifyInstance, { importing }: { importing: I
   )
 }
 
-/** People call a file as what is in it. */
+/** Makes a list's name of a file's name. */
 const nameFrom = (file = ''): string =>
   withoutUnseen(file)
     .replace(/^.*[\\/]/, '')
@@ -174,7 +174,7 @@ const nameFrom = (file = ''): string =>
     .replaceAll('_', ' ')
     .trim()
 
-/** How the page had read numbers, or the other way, which is one of its buttons. */
+/** The decimal sign that the preview used, or the other one if its button was pressed. */
 function decimalIn(fields: RawForm): { decimal?: Decimal } {
   const { decimal } = fields
   if (decimal !== 'point' && decimal !== 'comma') return {}

@@ -33,7 +33,7 @@ export async function readForFile(request: FastifyRequest, carts: Carts, list: L
   }
 }
 
-/** All lists that an account may use, archived ones too; undefined where they have more items than a file that comes back in. */
+/** Reads all lists that an account may use, archived ones too. Undefined if they have more items than an import takes. */
 export async function readAllForFile(
   request: FastifyRequest,
   { carts, lists }: { carts: Carts; lists: Lists },
@@ -49,7 +49,7 @@ export async function readAllForFile(
   return read
 }
 
-/** Sends lists as a file that is called so. */
+/** Sends lists as a download with this file name. */
 export function sendLists(
   reply: FastifyReply,
   name: string,
