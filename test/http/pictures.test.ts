@@ -63,6 +63,14 @@ forEachEngine('pictures of an item', engine => {
     assert.equal(history.match(/Adicionou uma fotografia a «iogurte»/g)?.length, 3, history)
   })
 
+  test('that the item already has are not said to be added, in JSON either', async t => {
+    const { client, id } = await withItem(t, site.server)
+    const file = await photo()
+    await addPhoto(client, id, file)
+    const again = await sendPhoto(client, id, file, { headers: { accept: 'application/json' } })
+    assert.equal((again.json() as { message: string }).message, 'Essa fotografia já lá estava.')
+  })
+
   test('are changes: numbered, told in the history, taken back and put back', async t => {
     const { client, id, page } = await withItem(t, site.server)
     await addPhoto(client, id, await photo())

@@ -151,12 +151,11 @@ export async function picturesPage(pages: FastifyInstance, { carts, pictures, ro
         })
       }
       const { status, version, isNew } = result
+      const key = isNew ? 'flash.pictureAdded' : 'flash.pictureThere'
       return respond(request, reply, {
         goTo: `${list.base}/artigo/${item.id}/fotografias`,
-        flash: isNew
-          ? { kind: 'success', key: 'flash.pictureAdded', undo: { path: `${list.base}/anular`, version } }
-          : { kind: 'info', key: 'flash.pictureThere' },
-        json: { status: isNew ? 'added' : status, version, message: translateFor(request)('flash.pictureAdded') }
+        flash: isNew ? { kind: 'success', key, undo: { path: `${list.base}/anular`, version } } : { kind: 'info', key },
+        json: { status: isNew ? 'added' : status, version, message: translateFor(request)(key) }
       })
     })
   })
