@@ -16,6 +16,7 @@ interface Stream {
   response: ServerResponse
   accountId: number
   endAt: number
+  end: () => void
 }
 
 interface Parts {
@@ -50,28 +51,37 @@ export function liveStream(site: FastifyInstance, { lifecycle, tokens, watcher }
     reply.hijack()
     const response = reply.raw
     response.writeHead(200, reply.getHeaders() as OutgoingHttpHeaders)
-    // Servers that end together are not come back to together.
+    if (request.method === 'HEAD') return void response.end()
+    // At random, so that the browsers of a server that stops do not all reconnect at once.
     response.write(`retry: ${Math.round(200 + Math.random() * 800)}\n\n`)
-    const stream = { response, accountId, endAt: performance.now() + LIFE_MS * (0.8 + Math.random() * 0.4) }
-    const own = [...streams].filter(one => one.accountId === accountId)
-    if (own.length >= MAX_STREAMS) own[0]?.response.end()
-    streams.add(stream)
     let isReady = false
-    const stop = watcher.watch(accountId, news => {
-      // A list that is not among the first ones is not there for this account.
+    const stopWatching = watcher.watch(accountId, news => {
+      // `ready` follows the first news, which name every list of the account.
       response.write(news.map(asEvent).join('') + (isReady ? '' : asSign('ready')))
       isReady = true
     })
-    response.once('close', () => {
+    // It does not wait for `close`, which may never come: a write after the end would crash the process.
+    const end = () => {
       streams.delete(stream)
-      stop()
-    })
+      stopWatching()
+      response.end()
+    }
+    const stream: Stream = {
+      response,
+      accountId,
+      end,
+      endAt: performance.now() + LIFE_MS * (0.8 + Math.random() * 0.4)
+    }
+    const own = [...streams].filter(one => one.accountId === accountId)
+    if (own.length >= MAX_STREAMS) own[0]?.end()
+    streams.add(stream)
+    response.once('close', end)
   })
 
   const timer = setInterval(() => {
     const now = performance.now()
     for (const stream of streams) {
-      if (lifecycle.isDraining || stream.endAt <= now) stream.response.end()
+      if (lifecycle.isDraining || stream.endAt <= now) stream.end()
       else stream.response.write(asSign('alive'))
     }
   }, SIGN_MS)
@@ -79,7 +89,7 @@ export function liveStream(site: FastifyInstance, { lifecycle, tokens, watcher }
   site.addHook('preClose', done => {
     clearInterval(timer)
     watcher.stop()
-    for (const { response } of streams) response.end()
+    for (const stream of streams) stream.end()
     done()
   })
 }

@@ -1,0 +1,43 @@
+import assert from 'node:assert/strict'
+import { connect } from 'node:net'
+import { describe, type TestContext, test } from 'node:test'
+import { type Client, eventually, request, sharedSite, signedIn } from '../helper.ts'
+
+describe('the stream of events', () => {
+  const site = sharedSite('sqlite')
+
+  /** Sends these requests on one connection without waiting for their answers, and collects what comes back. */
+  const open = async (t: TestContext, client: Client, ...lines: string[]) => {
+    const cookie = [...client.cookies].map(pair => pair.join('=')).join('; ')
+    const socket = connect(site.server.port, '127.0.0.1').on('error', () => {})
+    t.after(() => socket.destroy())
+    const connection = { socket, text: '' }
+    socket.on('data', part => {
+      connection.text += part
+    })
+    socket.write(lines.map(line => `${line} HTTP/1.1\r\nhost: localhost\r\ncookie: ${cookie}\r\n\r\n`).join(''))
+    await eventually(() => assert.match(connection.text, /^HTTP\/1.1 200/))
+    return connection
+  }
+
+  test('answers HEAD with its headers, and leaves the connection free', async t => {
+    const connection = await open(t, await signedIn(t, site.server), 'HEAD /eventos', 'GET /whoami')
+    await eventually(() => assert.match(connection.text, /text\/event-stream.*uptimeSeconds/s))
+  })
+
+  test('ends the oldest of more than twenty, also after one whose client left before it began', async t => {
+    const ana = await signedIn(t, site.server)
+    const left = await open(t, ana, 'GET /eventos', 'GET /eventos')
+    await eventually(() => assert.match(left.text, /event: ready/))
+    left.socket.destroy()
+
+    const oldest = await open(t, ana, 'GET /eventos')
+    let newest = oldest
+    for (let more = 0; more < 20; more++) newest = await open(t, ana, 'GET /eventos')
+    // A second write to a response that has ended would end the process.
+    await eventually(() => assert.match(newest.text, /event: alive/))
+    await eventually(() => assert.match(newest.text, /event: alive.*event: alive/s))
+    assert.equal((await request(`${site.server.url}/health/live`)).status, 200)
+    assert.match(oldest.text, /\r\n0\r\n\r\n$/)
+  })
+})
