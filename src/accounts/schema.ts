@@ -171,7 +171,7 @@ function checkNewPassword(raw: unknown, owner: Owner): Field<string> {
 const asText = (raw: unknown): string => (typeof raw === 'string' ? raw.slice(0, MAX_EMAIL) : '')
 
 /** A password to compare, not to choose: only what would waste a hash is refused. */
-function checkGivenPassword(raw: unknown): Field<string> {
+export function checkGivenPassword(raw: unknown): Field<string> {
   if (Array.isArray(raw)) return fail('field.repeated')
   if (typeof raw !== 'string' || raw === '') return fail('field.required')
   return isFarLonger(raw, MAX_PASSWORD) || isLonger(raw.normalize('NFC'), MAX_PASSWORD)

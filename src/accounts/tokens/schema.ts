@@ -1,6 +1,7 @@
 import Type from 'typebox'
 import { type Field, fail } from '../../field-error.ts'
 import { formOf, line, ownText, ownWhole, secret } from '../../fields.ts'
+import { checkGivenPassword } from '../schema.ts'
 
 export const scopes = ['read', 'write'] as const
 export type TokenScope = (typeof scopes)[number]
@@ -33,7 +34,11 @@ function checkDays(raw: unknown): Field<number> {
 /** The form that makes a token; `operation` becomes its id, so that the form sent again makes no second one. */
 export const tokenForm = formOf(tokenSchema, {
   hidden: ['operation'],
-  own: { scope: raw => (isScope(raw) ? { value: raw } : fail('field.invalid')), days: checkDays }
+  own: {
+    scope: raw => (isScope(raw) ? { value: raw } : fail('field.invalid')),
+    days: checkDays,
+    current: checkGivenPassword
+  }
 })
 /** The buttons that revoke. */
 export const revokeForm = formOf(Type.Object({}), { hidden: ['id'] })

@@ -1,0 +1,21 @@
+import assert from 'node:assert/strict'
+import { describe, test } from 'node:test'
+import { Client, newAccount, sharedSite } from '../helper.ts'
+
+describe('the form that makes a token', () => {
+  const site = sharedSite('sqlite')
+
+  test('takes the password as the login does: with spaces around it, and up to 256 characters', async t => {
+    const ana = new Client(t, site.server)
+    const { password } = await ana.signup({ ...newAccount(), password: ' uma frase com espaços ' })
+    await ana.get('/conta/tokens')
+    const make = (password: string) =>
+      ana.post(
+        '/conta/tokens',
+        { name: 'Frigorífico', scope: 'read', days: '30', password },
+        { accept: 'application/json' }
+      )
+    assert.equal((await make(password)).status, 200)
+    assert.match((await make('a'.repeat(257))).text, /"password":"[^"]*256/)
+  })
+})
