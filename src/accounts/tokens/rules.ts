@@ -3,6 +3,7 @@ import { crc32 } from 'node:zlib'
 import { digest, newKey } from '../../keys.ts'
 import type { Store } from '../../open-store.ts'
 import type { DbSession } from '../../store/db-session.ts'
+import { hasControl } from '../../text.ts'
 import type { UsedToken } from './queries.ts'
 import type { TokenScope } from './schema.ts'
 
@@ -107,7 +108,9 @@ export function tokenRules({ tokens, beginJob }: Store, warn: (error: unknown) =
     list: (db: DbSession, accountId: number) => tokens.listLive(db, accountId, Date.now(), MAX_TOKENS),
 
     /** From now on it opens nothing. Whether it was the account's and counted. */
-    revoke(db: DbSession, accountId: number, id: string): Promise<boolean> {
+    async revoke(db: DbSession, accountId: number, id: string): Promise<boolean> {
+      // PostgreSQL refuses a query with a NUL.
+      if (hasControl(id)) return false
       const now = Date.now()
       return db.repeatable(
         async maybeDone => (await tokens.revoke(db, accountId, id, now, now + REMEMBERED_MS)) || maybeDone

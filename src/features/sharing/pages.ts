@@ -14,6 +14,7 @@ import { newKey } from '../../keys.ts'
 import { parseId } from '../../lists/ids.ts'
 import type { Lists } from '../../lists/lists.ts'
 import type { Sharing } from '../../lists/sharing.ts'
+import { hasControl } from '../../text.ts'
 import { GUEST_TERMS, inviteForm, isMemberRole, sharingButtons, TERMS } from './forms.ts'
 
 interface Parts {
@@ -86,7 +87,9 @@ export function sharingPage(pages: FastifyInstance, { config, lists, sharing }: 
 
   pages.post('/partilhar/revogar', forOwner, async (request, reply) => {
     const { db, list } = request
-    const revoked = await sharing.revoke(db, list, typed(fieldsOf(request), 'id'))
+    const id = typed(fieldsOf(request), 'id')
+    // PostgreSQL refuses a query with a NUL.
+    const revoked = !hasControl(id) && (await sharing.revoke(db, list, id))
     return respond(request, reply, {
       goTo: `${list.base}/partilhar`,
       flash: revoked
