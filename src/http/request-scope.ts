@@ -24,6 +24,12 @@ declare module 'fastify' {
 
 const isRead = ({ method }: FastifyRequest) => method === 'GET' || method === 'HEAD'
 
+/** Leaves out the token of a link, which would let in whoever reads the log; also where no route took the request. */
+function pathForLog({ url, routeOptions }: FastifyRequest): string {
+  if (routeOptions.url?.includes(':token')) return routeOptions.url
+  return (url.split('?', 1)[0] ?? '/').replace(/\/(p|convite|recuperar|invitations)\/+[^/]+/gi, '/$1/:token')
+}
+
 /** The balancer's request id where the balancer is trusted and the id is one, a new one otherwise. */
 export function requestIdOf(trustProxy: string[]): (raw: IncomingMessage) => string {
   const isTrusted = balancerTest(trustProxy)
@@ -89,9 +95,6 @@ export function requestScope(
 
   app.addHook('onResponse', (request, reply, done) => {
     const { node, roundTrips, databaseMs } = request.db
-    const { url: route = '' } = request.routeOptions
-    // A link's token opens a list to whoever reads the log.
-    const path = route.includes(':token') ? route : (request.url.split('?', 1)[0] ?? '/')
     // What went well is for the balancer's log, which has the same request id.
     const { statusCode: status } = reply
     if (status < 400 && !logsAll) return done()
@@ -99,7 +102,7 @@ export function requestScope(
       request.log[status < 400 ? 'debug' : 'info'](
         {
           method: request.method,
-          path,
+          path: pathForLog(request),
           status,
           code: request.refusal,
           ms: Math.round(reply.elapsedTime * 10) / 10,

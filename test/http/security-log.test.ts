@@ -1,14 +1,18 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { invite, join } from '../helper/invitations.ts'
 import {
   Client,
   eventually,
   findInput,
   forEachEngine,
   newAccount,
+  Program,
+  request,
   sharedSite,
   signedIn,
-  type TestServer
+  type TestServer,
+  tokenFor
 } from '../helper.ts'
 
 interface Line {
@@ -181,5 +185,40 @@ forEachEngine('the log of what concerns security', engine => {
     )
     assert.equal(failed?.account, null)
     assert.equal(findInput(client.page, 'email')?.value, 'a"},{"event":"login","account":1}@example.org')
+  })
+
+  test('tells of links and members, whether a page or a program changed them', async t => {
+    const [ana, rui] = [await signedIn(t, site.server), await signedIn(t, site.server)]
+    const owner = new Program(site.server, await tokenFor(site, ana.account.email, 'write'))
+    const member = new Program(site.server, await tokenFor(site, rui.account.email, 'write'))
+    const joinedAndLeft = ['invitation.made', 'invitation.accepted', 'member.changed']
+    await during(['guest.linked', ...joinedAndLeft], async () => {
+      await owner.post('/lists/first/guest-links', {})
+      const { url } = (await owner.post('/lists/first/invitations', {})).json() as { url: string }
+      await member.post(`/invitations/${url.split('/').at(-1)}/accept`)
+      await owner.delete(`/lists/first/members/${await idOf(rui.account.email)}`)
+    })
+    await during(joinedAndLeft, async () => rui.post(`${await join(ana, rui)}/partilhar/sair`))
+  })
+
+  test('tells of a token that the stream of events refused', async () => {
+    const headers = { authorization: 'Bearer carrinho_0' }
+    await during(['token.refused'], () => request(`${site.server.url}/eventos`, { headers }))
+  })
+
+  test('leaves out the secret of a link, also where no route takes the request', async t => {
+    const link = await invite(await signedIn(t, site.server), { guest: '1' })
+    const secret = link.slice('/p/'.length)
+    for (const [method, path] of [
+      ['OPTIONS', link],
+      ['GET', `/api/v1/invitations/${secret}/accept`]
+    ] as const) {
+      const { headers } = await request(site.server.url + path, { method })
+      await eventually(() => assert.ok(site.server.logs.some(line => line.includes(String(headers['x-request-id'])))))
+    }
+    assert.deepEqual(
+      site.server.logs.filter(line => line.includes(secret)),
+      []
+    )
   })
 })

@@ -1,6 +1,7 @@
 import type { OutgoingHttpHeaders, ServerResponse } from 'node:http'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import type { Tokens } from '../../accounts/tokens/rules.ts'
+import { recogniseBearer } from '../../http/api/bearer.ts'
 import { wantsJson } from '../../http/language.ts'
 import type { Lifecycle } from '../../lifecycle.ts'
 import type { ListVersion, ListWatcher } from '../../lists/watching.ts'
@@ -32,10 +33,9 @@ interface Parts {
 export function liveStream(site: FastifyInstance, { lifecycle, tokens, watcher }: Parts): void {
   const streams = new Set<Stream>()
 
-  const whoAsks = async ({ account, db, headers }: FastifyRequest): Promise<number | undefined> => {
-    if (account) return account.id
-    const [, token] = /^Bearer +(\S+) *$/i.exec(headers.authorization ?? '') ?? []
-    const caller = token === undefined ? undefined : await tokens.recognise(db, token)
+  const whoAsks = async (request: FastifyRequest): Promise<number | undefined> => {
+    if (request.account) return request.account.id
+    const caller = await recogniseBearer(request, tokens)
     return caller && 'account' in caller ? caller.account.id : undefined
   }
 

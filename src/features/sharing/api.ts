@@ -8,6 +8,7 @@ import { listAsJson } from '../../http/api/lists.ts'
 import { Problem } from '../../http/api/problem.ts'
 import { keyOf, noQuery, replayed, writeHeaders } from '../../http/api/request.ts'
 import { refusal } from '../../http/refusals.ts'
+import { logSecurity } from '../../http/security-log.ts'
 import { siteAddress } from '../../http/site-address.ts'
 import { parseId } from '../../lists/ids.ts'
 import type { Lists } from '../../lists/lists.ts'
@@ -118,6 +119,7 @@ export function sharingApi(
   const make = async (request: FastifyRequest, wanted: NewInvitation) => {
     const made = await sharing.invite(request.db, request.list, wanted, keyOf(request))
     if (!('token' in made)) throw refusal(made.status)
+    logSecurity(request, wanted.isGuest ? 'guest.linked' : 'invitation.made', { role: wanted.role })
     const { id, token, expiresAt } = made
     const url = `${siteAddress(config, request)}/${wanted.isGuest ? 'p' : 'convite'}/${token}`
     return { id, url, expiresAt: new Date(expiresAt).toISOString() }
@@ -161,6 +163,7 @@ export function sharingApi(
       if (list.role !== 'owner' && member !== list.actorId) throw new Problem('not_allowed')
       const outcome = await sharing.setRole(db, list, member, null, keyOf(request))
       if (!('listId' in outcome)) throw refusal(outcome.status)
+      logSecurity(request, 'member.changed', { list: outcome.listId, member, role: 'none' })
       return replayed(reply, outcome.status).send(asChange(outcome))
     }
   )
@@ -225,6 +228,7 @@ export function sharingApi(
       const { id: accountId } = getCaller(request).account
       const outcome = await sharing.accept(request.db, accountId, token, keyOf(request))
       if (!('listId' in outcome)) throw refusal(outcome.status)
+      if (outcome.status === 'done') logSecurity(request, 'invitation.accepted', { list: outcome.listId })
       const joined = await lists.find(request.db, await sharing.accessTo(request.db, accountId, outcome.listId))
       if (!joined) throw new Problem('not_found')
       return reply.send(listAsJson(joined))

@@ -113,7 +113,7 @@ export function sharingPage(pages: FastifyInstance, { config, lists, sharing }: 
         ? await sharing.handOver(db, list, id, { key })
         : await sharing.setRole(db, list, id, role === 'none' ? null : role, key)
     if (!('listId' in result)) return refuseButton(request, reply, result.status, { goTo: `${list.base}/partilhar` })
-    logSecurity(request, 'member.changed', { member: id, role })
+    logSecurity(request, 'member.changed', { list: result.listId, member: id, role })
     return respond(request, reply, {
       // What was the owner's first list is one of somebody else's now.
       goTo: role === 'owner' ? `/listas/${result.listId}/partilhar` : `${list.base}/partilhar`,
@@ -136,6 +136,7 @@ export function sharingPage(pages: FastifyInstance, { config, lists, sharing }: 
       if (!('listId' in result)) {
         return refuseButton(request, reply, result.status, { goTo: `${list.base}/partilhar` })
       }
+      logSecurity(request, 'member.changed', { list: result.listId, member: me, role: 'none' })
       return respond(request, reply, {
         goTo: '/listas/',
         flash: { kind: 'success', key: 'flash.leftList', params: { name } },

@@ -14,6 +14,18 @@ declare module 'fastify' {
 const challenge = (error?: string, rest = '') =>
   `Bearer realm="carrinho"${error === undefined ? '' : `, error="${error}"`}${rest}`
 
+/** Looks up the request's bearer token, and logs one that is refused. Undefined when it has none. */
+export async function recogniseBearer(request: FastifyRequest, tokens: Tokens) {
+  const [, token] = /^Bearer +(\S+) *$/i.exec(request.headers.authorization ?? '') ?? []
+  if (token === undefined) return undefined
+  const caller = await tokens.recognise(request.db, token)
+  if ('why' in caller) {
+    const { accountId = null, tokenId } = 'accountId' in caller ? caller : {}
+    logSecurity(request, 'token.refused', { account: accountId, why: caller.why, ...(tokenId && { token: tokenId }) })
+  }
+  return caller
+}
+
 /** A program says who it acts for with each request; cookies are nothing here. */
 export function bearer(app: FastifyInstance, { tokens }: { tokens: Tokens }): void {
   app.decorateRequest('caller', undefined)
@@ -25,13 +37,10 @@ export function bearer(app: FastifyInstance, { tokens }: { tokens: Tokens }): vo
   })
 
   app.addHook('onRequest', async request => {
-    const [, token] = /^Bearer +(\S+) *$/i.exec(request.headers.authorization ?? '') ?? []
-    if (token === undefined) throw refused('token_missing', challenge())
-    const caller = await tokens.recognise(request.db, token)
+    const caller = await recogniseBearer(request, tokens)
+    if (!caller) throw refused('token_missing', challenge())
     if ('why' in caller) {
       const { why } = caller
-      const { accountId = null, tokenId } = 'accountId' in caller ? caller : {}
-      logSecurity(request, 'token.refused', { account: accountId, why, ...(tokenId && { token: tokenId }) })
       throw refused(`token_${why}`, challenge('invalid_token', `, error_description="the token is ${why}"`))
     }
     request.caller = caller
