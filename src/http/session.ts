@@ -1,10 +1,11 @@
 import { randomBytes } from 'node:crypto'
 import fastifySession, { type SessionStore } from '@fastify/session'
-import type { FastifyBaseLogger, FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
+import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { Account } from '../accounts/recognition.ts'
 import type { Config } from '../config/config.ts'
 import { digest } from '../keys.ts'
 import type { Store } from '../open-store.ts'
+import { logBackgroundFailure } from './background-log.ts'
 import {
   clearCookie,
   clearPlainCookie,
@@ -78,7 +79,7 @@ export async function session(
     idGenerator: () => randomBytes(24).toString('base64url') + (config.serverRoute ? `.${config.serverRoute}` : ''),
     rolling: false,
     saveUninitialized: false,
-    store: databaseSessions(store, config, app.log)
+    store: databaseSessions(store, config, logBackgroundFailure(app, 'a session was not touched'))
   })
 
   const open = (request: FastifyRequest, id: string) =>
@@ -187,7 +188,7 @@ function askFor<R>(request: FastifyRequest | undefined, call: () => R): R {
 }
 
 /** The database's sessions as the library asks for them. Who is not signed in has no row, and costs the database nothing. */
-function databaseSessions(store: Store, config: Config, log: FastifyBaseLogger): SessionStore {
+function databaseSessions(store: Store, config: Config, report: (error: unknown) => void): SessionStore {
   const { sessionMaxAgeMs, sessionIdleMs, serverName: madeOn } = config
   const expiry = (createdAt: number, now: number) => Math.min(createdAt + sessionMaxAgeMs, now + sessionIdleMs)
   const touchAfterMs = Math.min(60 * 60_000, sessionIdleMs / 10)
@@ -195,9 +196,7 @@ function databaseSessions(store: Store, config: Config, log: FastifyBaseLogger):
   /** In the background: whoever asked does not wait, and if it fails the next request tries again. */
   const touch = (idHash: string, createdAt: number, now: number) => {
     const job = store.beginJob('session touch')
-    job
-      .repeatable(() => store.sessions.touch(job, idHash, now, expiry(createdAt, now)))
-      .catch(error => log.debug({ err: error }, 'a session was not touched'))
+    job.repeatable(() => store.sessions.touch(job, idHash, now, expiry(createdAt, now))).catch(report)
   }
 
   return {

@@ -1,5 +1,6 @@
 import { makeResetToken } from '../accounts/reset-links.ts'
 import type { Mail } from '../config/mail.ts'
+import { AppError } from '../errors.ts'
 import type { Lifecycle } from '../lifecycle.ts'
 import type { Store } from '../open-store.ts'
 import type { DbSession } from '../store/db-session.ts'
@@ -105,7 +106,13 @@ export function startMailing({ store, lifecycle, mail: config, log }: Parts): ()
     await db.repeatable(() => store.mails.remove(db, mine.id))
   }
 
-  const failed = (error: unknown) => log('debug', { err: error }, 'the mails to be sent could not be read or written')
+  // An outage (an AppError) has its own lines in the log.
+  const failed = (error: unknown) =>
+    log(
+      error instanceof AppError ? 'debug' : 'warn',
+      { err: error },
+      'the mails to be sent could not be read or written'
+    )
 
   /** Whether there may be more. */
   const sendDue = async (): Promise<boolean> => {
