@@ -3,7 +3,7 @@ import type { FastifyReply, FastifyRequest } from 'fastify'
 /** Whatever it is, it runs nothing and is nothing but a picture. */
 const HEADERS = {
   'content-type': 'image/jpeg',
-  'content-security-policy': "default-src 'none'; sandbox",
+  'content-security-policy': "default-src 'none'; base-uri 'none'; frame-ancestors 'none'; sandbox",
   'content-disposition': 'inline; filename="carrinho.jpg"',
   // Asked for again each time, so that who may no longer see it does not; with the tag that costs no file.
   'cache-control': 'private, no-cache',

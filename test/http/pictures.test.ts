@@ -243,7 +243,10 @@ forEachEngine('pictures of an item', engine => {
     const { headers } = whole
     assert.equal(headers['content-type'], 'image/jpeg')
     assert.equal(headers['x-content-type-options'], 'nosniff')
-    assert.equal(headers['content-security-policy'], "default-src 'none'; sandbox")
+    assert.equal(
+      headers['content-security-policy'],
+      "default-src 'none'; base-uri 'none'; frame-ancestors 'none'; sandbox"
+    )
     assert.match(headers['cache-control'] ?? '', /private/)
     assert.equal(headers['accept-ranges'], 'bytes')
     const tag = headers.etag ?? ''
