@@ -15,7 +15,8 @@ export const accountData: Texts<typeof pt> = {
     other:
       'The account {email} is deleted: the lists with {count} items, their history and the sessions on all devices.'
   },
-  'leave.forever': 'This cannot be undone, not even by whoever runs this site.',
+  'leave.forever':
+    'This cannot be undone, not even by whoever runs this site. Lists that you share stay with the other people on them.',
   'leave.copy': 'Before that, you can download a copy of it all (JSON)',
   'leave.submit': 'Delete account permanently',
   'leave.stay': 'Keep the account',

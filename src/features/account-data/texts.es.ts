@@ -15,7 +15,8 @@ export const accountData: Texts<typeof pt> = {
     other:
       'Se borra la cuenta {email}: las listas con {count} artículos, su historial y las sesiones en todos los dispositivos.'
   },
-  'leave.forever': 'Ni siquiera quien gestiona este sitio puede deshacerlo.',
+  'leave.forever':
+    'Ni siquiera quien gestiona este sitio puede deshacerlo. Las listas que compartes pasan a las otras personas que las usan.',
   'leave.copy': 'Antes puedes descargar una copia de todo (JSON)',
   'leave.submit': 'Borrar la cuenta para siempre',
   'leave.stay': 'Conservar la cuenta',

@@ -12,7 +12,8 @@ export const accountData = {
     other:
       'Apaga-se a conta {email}: as listas com {count} artigos, o histórico delas e as sessões em todos os aparelhos.'
   },
-  'leave.forever': 'Isto não se pode anular, nem por quem gere este site.',
+  'leave.forever':
+    'Isto não se pode anular, nem por quem gere este site. As listas que partilha ficam com as outras pessoas que as usam.',
   'leave.copy': 'Antes disso, pode transferir uma cópia de tudo (JSON)',
   'leave.submit': 'Apagar a conta para sempre',
   'leave.stay': 'Manter a conta',
