@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { join } from '../helper/invitations.ts'
 import { MAIL_SITE, siteWithMail } from '../helper/mailbox.ts'
 import { Client, forEachEngine, newAccount, signedIn } from '../helper.ts'
 
@@ -69,5 +70,13 @@ forEachEngine('a mail', engine => {
     assert.ok(mail?.headers.get('to')?.endsWith(`<${email}>`))
     assert.ok(mail?.text.startsWith(`Olá, ${name}.`))
     assert.ok(mail?.html.includes('Olá, Ana &quot;Rui&quot; &lt;b&gt;, Sousa; ção.'))
+  })
+
+  test('goes to the account that it is about, and to nobody who shares a list with it or asked for it', async t => {
+    const [ana, rui] = [await signedIn(t, site.server), await signedIn(t, site.server)]
+    await join(ana, rui)
+    await rui.post('/recuperar', { email: ana.account.email })
+    await site.mailbox.resetLink(ana.account.email)
+    assert.ok(!site.mailbox.mails.some(({ to }) => to === rui.account.email))
   })
 })

@@ -202,6 +202,8 @@ interface Shared {
   list: string
   item: string
   picture: string
+  /** The other list of a request that names two. */
+  other?: string
   /** By which the list's members are named. */
   members: Map<Person, string>
 }
@@ -247,7 +249,7 @@ describe('who may what', () => {
   }
 
   /** What a program could send there. */
-  const bodyOf = ({ method, url }: Route, { list, item }: Shared): string | undefined => {
+  const bodyOf = ({ method, url }: Route, { list, item, other }: Shared): string | undefined => {
     const operations = document.paths[url.replace(/:(\w+)/g, '{$1}')]
     const schema = operations?.[method.toLowerCase()]?.requestBody?.content['application/json']?.schema
     if (!schema) return undefined
@@ -256,13 +258,20 @@ describe('who may what', () => {
     const isOfItems = Array.isArray(body.items) && typeof body.items[0] === 'string'
     return JSON.stringify({
       ...body,
-      ...('to' in body && { to: 'first' }),
-      ...('from' in body && { from: list }),
+      ...('to' in body && { to: other ?? 'first' }),
+      ...('from' in body && { from: other ?? list }),
       ...(isOfItems && { items: [item] })
     })
   }
 
-  /** Sends what the route takes, without anything of use in forms. `person`: undefined for who is signed out */
+  /** The fields of all forms of a list at once: a route that let the wrong person in would change something. */
+  const formOf = ({ url }: Route, { list, item = '', picture = '', other }: Shared): Record<string, string> => ({
+    ...{ entry: 'sal', name: 'Sal', id: item, done: item, step: `${item}:1000`, hash: picture, version: '2' },
+    ...{ template: '1', role: 'reader', do: 'mover', from: other ?? list, to: other ?? 'first' },
+    ...(url.endsWith('/:item') && { product_type: 'Sal', quantity: '3', local: '' })
+  })
+
+  /** Sends what the route takes. `person` is undefined for somebody who is signed out. */
   const ask = async (client: Client, person: Person | undefined, route: Route, of: Shared): Promise<Reply> => {
     const { method, url } = route
     const member = (person && of.members.get(person)) ?? '1'
@@ -270,7 +279,7 @@ describe('who may what', () => {
     const values: Record<string, string> = { list, item, picture, hash: picture, member, version: '2', type: 'json' }
     const path = url.replace(/:(\w+)/g, (_, name) => values[name] ?? 'nada').replace('*', 'main.css')
     if (isOfApi(route)) {
-      const body = bodyOf(route, of)
+      const body = method === 'POST' && path.endsWith('/pictures') ? await photo() : bodyOf(route, of)
       const type = path.endsWith('/pictures') ? 'image/jpeg' : 'application/json'
       const headers = {
         ...(person && { authorization: `Bearer ${person.program.token}` }),
@@ -282,14 +291,16 @@ describe('who may what', () => {
     }
     if (isRead(route)) {
       const { page } = client
-      const reply = await client.send(method, path)
+      // As JSON, because a stream has no end.
+      const headers = url === '/eventos' ? { accept: 'application/json' } : undefined
+      const reply = await client.send(method, /procurar|sugestoes/.test(path) ? `${path}?q=xarope` : path, { headers })
       // Nothing is a page without a form's token.
       if (method === 'HEAD') client.page = page
       return reply
     }
     const asJson = { accept: 'application/json' }
-    if (!/\/(fotografias|importar)$/.test(path)) return client.post(path, {}, asJson)
-    const { type, body } = formWith({ csrf_token: client.csrf() ?? '' }, [])
+    if (!/\/(fotografias|importar)$/.test(path)) return client.post(path, formOf(route, of), asJson)
+    const { type, body } = formWith({ csrf_token: client.csrf() ?? '' }, [{ bytes: await photo() }])
     return client.send(method, path, { headers: { ...asJson, 'content-type': type }, body })
   }
 
@@ -304,6 +315,13 @@ describe('who may what', () => {
   }
 
   const itemsOf = async ({ program }: Person, { list }: Shared) => (await program.get(`/lists/${list}/items`)).json()
+
+  /** All that a request could change of a list: its version, items, pictures, members and links. */
+  const stateOf = async (owner: Person, shared: Shared) => [
+    await itemsOf(owner, shared),
+    (await owner.program.get(`/lists/${shared.list}`)).json(),
+    (await owner.client.getJson(`/listas/${shared.list}/partilhar`)).json()
+  ]
 
   test('is written down for each route, and is what the route says', () => {
     const found = registered
@@ -383,32 +401,90 @@ describe('who may what', () => {
       const shared = await share(owner, who === 'stranger' ? [] : [[person, 'writer']])
       const member = shared.members.get(person)
       if (member) assert.equal((await owner.program.delete(`/lists/${shared.list}/members/${member}`)).status, 200)
-      const before = await itemsOf(owner, shared)
-      for (const route of forMembers.filter(({ url }) => url !== '/eventos' && url !== '/conta/apagar')) {
+      const before = await stateOf(owner, shared)
+      for (const route of forMembers) {
         const here = await askSignedIn(person, route, shared)
-        assert.ok(!here.text.includes(SECRET), `${nameOf(route)} shows it`)
+        assert.ok(!here.text.includes(SECRET) && !here.text.includes('.jpg'), `${nameOf(route)} shows it`)
+        if (route.url === '/eventos') assert.ok(!here.text.includes(`"list":${shared.list},`))
         if (!isOfList(route)) continue
         const nowhere = await askSignedIn(person, route, { ...shared, list: '999999999' })
         assert.equal(here.status, nowhere.status, nameOf(route))
         // What has nothing to show leads on to the list, which is not there.
         if (isRead(route)) assert.ok(here.status === 404 || route.url.endsWith('/marcados'), nameOf(route))
       }
-      assert.deepEqual(await itemsOf(owner, shared), before)
+      assert.deepEqual(await stateOf(owner, shared), before)
     })
   }
 
+  for (const who of ['stranger', 'former member', 'reader'] as const) {
+    test(`lets no ${who} reach a list, its items or its pictures by way of a list of their own`, async () => {
+      const [owner, person] = [await newPerson(), await newPerson()]
+      const shared = await share(owner, who === 'stranger' ? [] : [[person, who === 'reader' ? who : 'writer']])
+      if (who === 'former member')
+        await owner.program.delete(`/lists/${shared.list}/members/${shared.members.get(person)}`)
+      const before = await stateOf(owner, shared)
+      const idOf = async (path: string) =>
+        ((await person.program.post(path, { name: 'Sal' })).json() as { id: string }).id
+      const list = await idOf('/lists')
+      for (const route of ROUTES.filter(({ least }) => least === 'reader' || least === 'writer')) {
+        const { status, text, headers } = await askSignedIn(person, route, { ...shared, list })
+        assert.ok(status < 500 && !text.includes(SECRET) && headers['content-type'] !== 'image/jpeg', nameOf(route))
+      }
+      for (const route of ROUTES.filter(one => /^POST .*(:list\/(mover?|copy|fill)|encher)$/.test(nameOf(one)))) {
+        const item = await idOf(`/lists/${list}/items`)
+        const { status } = await askSignedIn(person, route, { ...shared, list, item, other: shared.list })
+        assert.ok(status !== 400 && status < 500, `${nameOf(route)} is ${status}`)
+      }
+      if (who !== 'reader') assert.ok(!(await person.program.get('/export')).text.includes(SECRET))
+      assert.deepEqual(await stateOf(owner, shared), before)
+    })
+  }
+
+  test('tells each member of a list’s versions, by session and by token, and no guest', async () => {
+    const [owner, writer, reader] = [await newPerson(), await newPerson(), await newPerson()]
+    const { list } = await share(owner, [
+      [writer, 'writer'],
+      [reader, 'reader']
+    ])
+    const withToken = (token: string | undefined) =>
+      request(`${site.url}/eventos`, { headers: { accept: 'application/json', authorization: `Bearer ${token}` } })
+    for (const { client, program } of [owner, writer, reader]) {
+      for (const { text } of [await client.getJson('/eventos'), await withToken(program.token)])
+        assert.ok(text.includes(`"list":${list},`))
+    }
+    const { url } = (await owner.program.post(`/lists/${list}/guest-links`, {})).json() as { url: string }
+    assert.equal((await withToken(url.split('/').at(-1))).status, 401)
+  })
+
+  test('lets a member take nobody else off a list', async () => {
+    const [owner, writer, reader] = [await newPerson(), await newPerson(), await newPerson()]
+    const { list, members } = await share(owner, [
+      [writer, 'writer'],
+      [reader, 'reader']
+    ])
+    for (const person of [writer, reader]) {
+      for (const [other, id] of members) {
+        if (other !== person) assert.equal((await person.program.delete(`/lists/${list}/members/${id}`)).status, 403)
+      }
+    }
+  })
+
   for (const role of ROLES) {
-    test(`refuses a ${role} what needs more, and nothing else`, async () => {
+    test(`refuses the ${role} what needs more, and nothing else`, async () => {
       const [owner, person] = [await newPerson(), await newPerson()]
       const shared = await share(owner, role === 'owner' ? [] : [[person, role]])
       const who = role === 'owner' ? owner : person
       /** What would leave nothing to ask for comes last. */
       const ends = (route: Route) =>
-        [/guardar$|^DELETE .*:item$/, /apagar-lista$|^DELETE .*:list$/, /partilhar\/sair$|:member$/].findIndex(one =>
-          one.test(nameOf(route))
-        )
+        [
+          /^(?!GET|HEAD)/,
+          /guardar$|^DELETE .*:item$/,
+          /apagar-lista$|^DELETE .*:list$/,
+          /partilhar\/sair$|:member$/
+        ].findLastIndex(one => one.test(nameOf(route)))
       for (const route of withHeads.filter(isOfList).toSorted((a, b) => ends(a) - ends(b))) {
         const { status, text } = await askSignedIn(who, route, shared)
+        if (who !== owner) assert.ok(!text.includes(owner.client.account.email), `${nameOf(route)} shows an e-mail`)
         const isAllowed = ROLES.indexOf(role) >= ROLES.indexOf(route.least as Role)
         // A page that one may not see says so in words.
         const refused = isRead(route) && !isOfApi(route) ? /^403 / : /^403 .*"not_allowed"/

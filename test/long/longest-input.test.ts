@@ -6,9 +6,10 @@ import fc from 'fast-check'
 import type { FastifyInstance, RouteOptions } from 'fastify'
 import { type Path, type RequestDocument, readingOf } from '../helper/api-bodies.ts'
 import { serveHere } from '../helper/in-process.ts'
+import { invite } from '../helper/invitations.ts'
 import { newMailbox } from '../helper/mailbox.ts'
 import { startOpenIdProvider } from '../helper/openid.ts'
-import { Client, cases, type Reply, request, sessionCookie, signedIn, tokenFor } from '../helper.ts'
+import { Client, cases, formWith, type Reply, request, sessionCookie, signedIn, tokenFor } from '../helper.ts'
 
 const MOST_MS = 50
 const TRIES = 10
@@ -92,7 +93,13 @@ const put = (body: unknown, [name, ...rest]: Path, value: unknown): unknown => {
 }
 
 const ordinary = (name: string): string =>
-  /email/.test(name) ? 'ana@example.org' : /password/.test(name) ? 'uma palavra-passe certa' : '1'
+  name === 'scope'
+    ? 'read'
+    : /email/.test(name)
+      ? 'ana@example.org'
+      : /password/.test(name)
+        ? 'uma palavra-passe certa'
+        : '1'
 
 test('the longest input of the worst characters takes 50 ms of the processor, in whichever field, parameter or header', async t => {
   const routes: RouteOptions[] = []
@@ -149,7 +156,9 @@ test('the longest input of the worst characters takes 50 ms of the processor, in
   const [item] = await member.items()
   const visitor = new Client(t, site)
   const params: Record<string, string> = { list: 'first', item: String(item?.id), version: '1' }
-  const pathOf = (url: string) => url.replace(/:(\w+)/g, (_, name) => params[name] ?? '0'.repeat(64))
+  const guestLink = await invite(member, { guest: '1', role: 'writer' })
+  const pathOf = (url: string) =>
+    url.replace('/p/:token', guestLink).replace(/:(\w+)/g, (_, name) => params[name] ?? '0'.repeat(64))
   const ofPeople = routes.filter(({ url }) => !/^\/(api\/|static|listas\/:list)/.test(url))
 
   for (const { method, url, config } of ofPeople) {
@@ -173,14 +182,27 @@ test('the longest input of the worst characters takes 50 ms of the processor, in
       }
     }
     if (method !== 'POST' || !config?.form) continue
-    const { fields, hidden } = config.form
+    const { fields, hidden, repeated = [] } = config.form
     await visitor.get('/login')
     const isOpen = !(await visitor.post(path)).headers.location?.startsWith('/login?next')
-    const names = new Set([...Object.values(fields).map(({ name }) => name), ...hidden, ...askedBy(`POST ${url}`)])
+    const names = new Set([
+      ...Object.values(fields).map(({ name }) => name),
+      ...hidden,
+      ...repeated,
+      ...askedBy(`POST ${url}`)
+    ])
     for (const name of names) {
       await attack(`POST ${url} ${name}`, async input => {
         if (!isOpen && !member.cookies.has(sessionCookie)) member = await signedIn(t, site)
         const sender = isOpen ? visitor : member
+        // The text of an import is a file, with limits of its own: test/formats/limits.test.ts.
+        if (config.holdsFile && name !== 'text') {
+          const { type, body } = formWith(
+            { csrf_token: sender.csrf() ?? '', text: 'sal', [name]: fill(input, BODY_BYTES, String) },
+            []
+          )
+          return () => sender.send('POST', path, { headers: { 'content-type': type }, body })
+        }
         const others = [...names].filter(other => other !== name && other !== 'csrf_token')
         const pairs = others.map(other => `${other}=${encodeURIComponent(ordinary(other))}`)
         if (name !== 'csrf_token') pairs.push(`csrf_token=${encodeURIComponent(sender.csrf() ?? '')}`)
