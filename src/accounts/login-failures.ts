@@ -3,7 +3,7 @@ import type { Db } from '../store/db.ts'
 import { loginFailures } from '../store/tables.ts'
 
 /** Times are milliseconds since 1970. */
-type LoginFailure = typeof loginFailures.$inferSelect
+export type LoginFailure = typeof loginFailures.$inferSelect
 
 /** `login_failures`: a row a failure and subject. */
 export const loginFailureStore = {

@@ -2,6 +2,7 @@ import { digest, newKey } from '../keys.ts'
 import { emailKey } from '../login-key.ts'
 import type { Store } from '../open-store.ts'
 import type { DbSession } from '../store/db-session.ts'
+import type { LoginFailure } from './login-failures.ts'
 import type { Proof } from './recognition.ts'
 
 /** Failures older than this are forgotten. */
@@ -96,7 +97,7 @@ export type LoginThrottle = ReturnType<typeof loginThrottle>
 /** Shared by all servers through the database; only failures write, and rows are only added. */
 export function loginThrottle({ loginFailures }: Store) {
   /** Milliseconds to wait before a try, without what is in `own`; 0 to go ahead. */
-  const waitMs = async (db: DbSession, subjects: Subjects, own: FailureRow[] = []): Promise<number> => {
+  const waitMs = async (db: DbSession, subjects: Subjects, own: LoginFailure[] = []): Promise<number> => {
     const now = Date.now()
     const [first, second] = subjects
     const limit = own.length + subjects.reduce((sum: number, { allowance }) => sum + allowance.free + STEPS, 0)
@@ -111,7 +112,7 @@ export function loginThrottle({ loginFailures }: Store) {
     return Math.max(...waits)
   }
 
-  const record = (db: DbSession, subjects: Subjects): Promise<FailureRow[]> =>
+  const record = (db: DbSession, subjects: Subjects): Promise<LoginFailure[]> =>
     Promise.all(
       subjects.map(async ({ id: subject }) => {
         const row = { id: newKey(), subject, failedAt: Date.now() }
@@ -150,10 +151,4 @@ export function loginThrottle({ loginFailures }: Store) {
       return after > 0 ? { waitMs: after } : right
     }
   }
-}
-
-interface FailureRow {
-  id: string
-  subject: string
-  failedAt: number
 }

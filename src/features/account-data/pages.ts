@@ -38,7 +38,7 @@ export function accountDataPages(
       'content-disposition': `attachment; filename="carrinho-${now.toISOString().slice(0, 10)}.json"`
     })
     reply.type('application/json; charset=utf-8')
-    return reply.send(Readable.from(from(first, parts)))
+    return reply.send(Readable.from(startingWith(first, parts)))
   })
 
   app.get(LEAVE, (request, reply) => respond(request, reply, { page: () => show(request, reply, nothingWrong) }))
@@ -64,7 +64,10 @@ export function accountDataPages(
   })
 }
 
-async function* from<T>({ value, done }: IteratorResult<T, void>, rest: AsyncIterable<T>): AsyncGenerator<T, void> {
+async function* startingWith<T>(
+  { value, done }: IteratorResult<T, void>,
+  rest: AsyncIterable<T>
+): AsyncGenerator<T, void> {
   if (done) return
   yield value
   yield* rest

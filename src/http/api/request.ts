@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import Type from 'typebox'
 import { isKnown, tagsIn } from '../etags.ts'
@@ -77,9 +78,10 @@ export function refuseInProgress(api: FastifyInstance): void {
   api.addHook('preHandler', async request => {
     if (request.method === 'GET' || request.method === 'HEAD') return
     const name = `${getCaller(request).account.id} ${keyOf(request)}`
-    const patience = AbortSignal.timeout(PATIENCE_MS)
+    let patience: Promise<string> | undefined
     for (let first = inHand.get(name); first !== undefined; first = inHand.get(name)) {
-      if (!(await settles(first, patience))) {
+      patience ??= sleep(PATIENCE_MS, 'over', { ref: false })
+      if ((await Promise.race([first, patience])) === 'over') {
         throw new Problem('in_progress', { headers: { 'retry-after': String(RETRY_AFTER_SECONDS) } })
       }
     }
@@ -98,15 +100,3 @@ export function refuseInProgress(api: FastifyInstance): void {
     finish.delete(request)
   })
 }
-
-/** Whether it ends before this signal. */
-const settles = (first: Promise<void>, signal: AbortSignal): Promise<boolean> =>
-  new Promise(resolve => {
-    if (signal.aborted) return resolve(false)
-    const giveUp = () => resolve(false)
-    signal.addEventListener('abort', giveUp, { once: true })
-    first.then(() => {
-      signal.removeEventListener('abort', giveUp)
-      resolve(true)
-    })
-  })
