@@ -4,13 +4,13 @@ import type { Store } from '../open-store.ts'
 import type { Db, DbSession } from '../store/db-session.ts'
 import { type Belonging, ofAccount, ofList, traces } from '../store/tables.ts'
 
-/** Rows taken away at a time: nobody else waits long for them, and a cluster hands them on in one piece. */
+/** Rows deleted per statement: few enough that locks are short and a cluster replicates them at once. */
 const BATCH = 1000
 const LISTS = 100
 const TRIES = 5
 const PAUSE_MS = 500
 
-/** At once, in the transaction that closes the account: nothing lets anybody in afterwards. */
+/** Removes sessions, tokens and memberships. Runs in the transaction that closes the account. */
 export async function closeDoors({ belongings }: Store, db: Db, accountId: number): Promise<void> {
   for (const one of ofAccount) if (one.opens) await belongings.removeAll(db, one, accountId)
 }
@@ -71,25 +71,25 @@ async function clearAway(store: Store, accountId: number, next: () => DbSession 
   return true
 }
 
-/** As far as that goes within `limitMs`. True when all of it is gone. */
+/** Deletes as much of a closed account as `limitMs` allows. True when all of it is gone. */
 export async function clearWithin(store: Store, db: DbSession, accountId: number, limitMs: number): Promise<boolean> {
   const until = performance.now() + limitMs
   try {
     return await clearAway(store, accountId, () => (performance.now() < until ? db : undefined))
   } catch {
-    // It is closed, and that is what was promised. Whatever it was, the next try meets it again, and says so.
+    // The account is closed already. The try in the background meets the same error and reports it.
     return false
   }
 }
 
-/** For as long as it takes. @throws what the last of its tries met */
+/** Deletes a closed account without a time limit. @throws the error of its last try */
 export async function clearInBackground(store: Store, accountId: number): Promise<void> {
   for (let tried = 1; ; tried++) {
     try {
       await clearAway(store, accountId, () => store.beginJob('deleting an account'))
       return
     } catch (error) {
-      // One who added something while the account was being closed.
+      // A request may have added an item while the account was being closed.
       if (tried === TRIES) throw error
       await sleep(PAUSE_MS * tried)
     }

@@ -8,7 +8,7 @@ import type { Key, Row } from './data-queries.ts'
 const PART_SIZE = 500
 /** Longest that one part may take. */
 const PART_MS = 8000
-/** Balancers wait somewhat longer than this for an answer. */
+/** How long the request itself spends deleting: less than balancers wait for an answer. */
 const AT_ONCE_MS = 800
 
 export type AccountData = ReturnType<typeof accountDataRules>
@@ -27,7 +27,7 @@ export function accountDataRules(store: Store) {
     }
   }
 
-  /** Of several owners, one after the other. */
+  /** The pages of several owners in turn. */
   async function* pagesOfAll(db: DbSession, one: Belonging, owners: number[]): AsyncGenerator<Row[], void> {
     for (const owner of owners) yield* pages(db, one, owner)
   }
@@ -60,7 +60,7 @@ export function accountDataRules(store: Store) {
       yield '}\n'
     },
 
-    /** Of an account that was closed: what can be taken away at once, and the rest while nobody waits. */
+    /** Deletes a closed account's data: at once if there is little, otherwise in the background. */
     async clear(db: DbSession, accountId: number, failed: (error: unknown) => void): Promise<void> {
       if (!(await clearWithin(store, db, accountId, AT_ONCE_MS))) clearInBackground(store, accountId).catch(failed)
     },
@@ -76,7 +76,7 @@ async function* noting(all: AsyncIterable<Row[]>, ids: number[]): AsyncGenerator
   }
 }
 
-/** Moments as people write them, and what is JSON already as that. */
+/** Turns timestamps into ISO dates, and stored JSON into objects. */
 const readable = (row: Row): object =>
   Object.fromEntries(
     Object.entries(row).map(([name, value]) => {

@@ -41,6 +41,6 @@ export const belongingStore = {
   }
 }
 
-/** As lists show it, where somebody changed the whole number by hand. */
+/** Gives the quantity that lists show, also where the whole number was changed directly in the database. */
 const withItsQuantity = (row: Row): Row =>
   row.thousandths === null ? row : { ...row, thousandths: quantityIn(row as { quantity: number; thousandths: number }) }

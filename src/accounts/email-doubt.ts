@@ -1,6 +1,6 @@
 import { cleanEmail } from '../login-key.ts'
 
-/** For web servers and browsers alike, the oldest included. */
+/** Browsers run this module too, so it uses nothing that old ones lack. */
 
 /** Where most people have their email: how each comes out when it is typed in a hurry, and how it ends. */
 const providers: Readonly<Record<string, string>> = {
@@ -19,7 +19,7 @@ for (const provider of Object.keys(providers)) {
 
 /** No domain ends so. */
 const notEnding = /^(?:con|cmo|ocm|comm|vom|xom)$/
-/** Countries, where the known ones are not. */
+/** Real country endings, but typing mistakes after a known provider. */
 const hardlyEnding = /^(?:co|cm|om)$/
 
 export interface EmailDoubt {

@@ -3,7 +3,7 @@ import type { Store } from '../open-store.ts'
 import type { DbSession } from '../store/db-session.ts'
 import { clear } from './clearing.ts'
 
-/** By its key; first by what was the key once, as some may be found by that alone. */
+/** Tries the older form of the login key first, as some accounts have only that one. */
 const findByEmail = async ({ accounts }: Store, db: DbSession, email: string) => {
   const former = formerEmailKey(email)
   const key = emailKey(email)
@@ -11,14 +11,14 @@ const findByEmail = async ({ accounts }: Store, db: DbSession, email: string) =>
   return account ?? accounts.findByEmailKey(db, key)
 }
 
-/** Whose e-mail this is; also whom another application has added since the last `migrate`: that one is not adopted yet. */
+/** Finds the account of an e-mail. One that another application added since the last `migrate` is not adopted yet. */
 export async function findAccount(store: Store, db: DbSession, email: string) {
   const known = await findByEmail(store, db, email)
   const account = known ?? (await store.accounts.findUnadopted(db, emailKey(email)))
   return account && { ...account, isAdopted: known !== undefined }
 }
 
-/** From now on its key finds it. Where another was quicker to have the e-mail, nothing changes. */
+/** Gives an account its login key. Does nothing if another account has that key by now. */
 export async function adopt(store: Store, db: DbSession, id: number, key: string): Promise<void> {
   const isFirst = await db.repeatable(async maybeDone => {
     try {
@@ -28,6 +28,6 @@ export async function adopt(store: Store, db: DbSession, id: number, key: string
       return false
     }
   })
-  // Its items came with it. All else is of an account that was deleted by hand, whose id the other application gave again.
+  // Its items are its own. Other rows are left from an account with the same id that was deleted by hand.
   if (isFirst) await clear(store, id, () => db, ['items'])
 }

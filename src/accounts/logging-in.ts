@@ -7,7 +7,7 @@ import type { AccountParts } from './parts.ts'
 import { passwordMark, type Recognised, type Visitor } from './recognition.ts'
 import type { LoginInput } from './schema.ts'
 
-/** `accountId`: whose password it was not; undefined when there is no such account. */
+/** `accountId` is the account that was tried; undefined when the e-mail has none. */
 type LoginResult =
   | Recognised
   | { failed: true; accountId: number | undefined }
@@ -18,7 +18,7 @@ const FAILURE_MS = 300
 
 /** Finds out whose e-mail and password these are. */
 export function loginRules({ store, passwords, throttle, limits, guessInTurn }: AccountParts) {
-  /** Replaces an older kind of hash. The login does not depend on it. What is stored now, as far as one knows. */
+  /** Replaces an older kind of hash, and returns the hash that is stored afterwards. */
   const upgrade = async (db: DbSession, id: number, stored: string, password: string): Promise<string> => {
     if (!passwords.needsUpgrade(stored)) return stored
     const hash = await passwords.hash(password)
@@ -28,7 +28,7 @@ export function loginRules({ store, passwords, throttle, limits, guessInTurn }: 
     return isReplaced ? hash : stored
   }
 
-  /** Whom to count a login for: a browser that was here before for itself, where no stranger can use it up. */
+  /** Chooses the counters for a login. A known browser has its own, so that strangers cannot lock it out. */
   const countedFor = (
     account: { id: number; password: string } | undefined,
     key: string,

@@ -15,7 +15,7 @@ interface Allowance {
 
 /** One person mistypes a few times. */
 const ACCOUNT: Allowance = { free: 5 }
-/** Of the sign-ups that an address may make, so many may be told that an e-mail has an account. */
+/** One in this many of an address's allowed sign-ups may be answered with "this e-mail is taken". */
 const TAKEN_SHARE = 5
 
 const FIRST_WAIT_MS = 30_000
@@ -84,7 +84,7 @@ export function waitAfter(failures: number[], { free }: Allowance, now: number):
   return Math.max(0, Math.min(latest, now) + wait - now)
 }
 
-/** All by which failed logins of an account are counted, but for networks, which are others', too. */
+/** All counters of an account's failed logins, except those of networks, which others share. */
 export const subjectsOf = ({ id, email }: { id: number; email: string }, proofs: Proof[]): Subject[] => [
   subjects.account(emailKey(email)),
   subjects.session(id),

@@ -5,7 +5,7 @@ import type { AccountParts } from './parts.ts'
 
 export type Notice = typeof mails.$inferSelect
 
-/** Mails to be added in the transaction of what they tell of, for any web server to send; none where the site has no mail. */
+/** Builds mails to queue in the transaction of the change that they report. Empty where the site sends no mail. */
 export function noticesFor(
   { hasMail }: Pick<AccountParts, 'hasMail'>,
   { accountId, language }: { accountId: number; language: Language },

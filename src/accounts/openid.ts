@@ -20,7 +20,7 @@ export function openIdRules(parts: AccountParts) {
   const { store } = parts
   const { openIdLogins } = store
 
-  /** False where they sign in to another account. */
+  /** Connects a provider's user to an account. False if that user is connected to another one. */
   const join = (db: DbSession, accountId: number, login: OpenIdLogin): Promise<boolean> =>
     db.repeatable(async () => {
       const id = idOf(login)
@@ -36,7 +36,7 @@ export function openIdRules(parts: AccountParts) {
   return {
     joinOpenId: join,
 
-    /** Undefined for who was never here. @param email of theirs, where it is known */
+    /** Finds the account of a provider's user; undefined at their first visit. */
     async findByOpenId(db: DbSession, login: OpenIdLogin, email: string | undefined): Promise<Account | undefined> {
       const known = await openIdLogins.findAccount(db, idOf(login))
       if (known || email === undefined) return known

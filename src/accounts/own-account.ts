@@ -45,7 +45,7 @@ export function ownAccountRules(parts: AccountParts) {
       return right ? then() : 'wrong'
     })
 
-  /** `notices`: told to whom another e-mail concerns. Undefined when the e-mail is taken. */
+  /** `notices` is given when the e-mail is a new one, not only spelled differently. Undefined when it is taken. */
   const setIdentity = (db: DbSession, id: number, { name, email }: Partial<Identity>, notices?: Notice[]) =>
     db.repeatable(async (): Promise<true | undefined> => {
       try {

@@ -11,7 +11,7 @@ export interface AccountParts {
   limits: Limits
   /** Whether people are told by mail. */
   hasMail: boolean
-  /** For all that hashes. */
+  /** The queue for all work that hashes a password. */
   turn: InTurn
   /** Guesses at one secret wait for each other, and hold up nobody else meanwhile. */
   guessInTurn: <R>(kind: string, secret: string, guess: () => Promise<R>) => Promise<R>

@@ -24,10 +24,10 @@ export interface Identity {
   email: string
 }
 
-/** Instead of a password: whose account it was has deleted it, and what it had is being taken away. No password makes it. */
+/** Stored as the password of an account that is being deleted. No password matches it. */
 const LEAVING = '*deleted: carrinho takes away what is left'
 
-/** Instead of a password: whose account it is signs in by OpenID Connect alone, by the login of this id. No password makes it. */
+/** Stored as the password of an account that signs in only by this OpenID login. No password matches it. */
 export const noPasswordOf = (openIdLogin: string): string => `*openid: ${openIdLogin}`
 
 export const hasPassword = (stored: string | undefined): boolean => !stored?.startsWith(noPasswordOf(''))
@@ -89,7 +89,7 @@ export const accountStore = {
     return (await db.update(accounts).set({ password: to }).where(isSame)).affectedRows > 0
   },
 
-  /** Unless it has one; whether it had none. @throws an error with verdict `duplicate` when the e-mail is taken */
+  /** Sets the login key if there is none, and says whether it did. @throws a `duplicate` error when the e-mail is taken */
   async setEmailKey(db: Db, id: number, emailKey: string): Promise<boolean> {
     const hasNone = and(eq(accounts.id, id), isNull(accounts.emailKey))
     return (await db.update(accounts).set({ emailKey }).where(hasNone)).affectedRows > 0
@@ -124,13 +124,13 @@ export const accountStore = {
       .where(eq(accounts.id, id))
   },
 
-  /** Those that `blank` was done to, at most 100. */
+  /** Finds up to 100 accounts that `blank` has closed. */
   async findLeaving(db: Db): Promise<number[]> {
     const rows = await db.select({ id: accounts.id }).from(accounts).where(eq(accounts.password, LEAVING)).limit(100)
     return rows.map(({ id }) => id)
   },
 
-  /** The row itself, of an account that `blank` was done to. @throws an error while it still has items */
+  /** Deletes the row of a closed account. @throws an error while it still has items */
   async removeLeaving(db: Db, id: number): Promise<void> {
     await db.delete(accounts).where(and(eq(accounts.id, id), eq(accounts.password, LEAVING)))
   },

@@ -6,13 +6,13 @@ interface Replacement {
   accountId: number
   hash: string
   notices?: Notice[]
-  /** Its hash: the only session that does not end. */
+  /** The hash of the one session that stays. */
   keepSession?: string
   /** What has to be done first, in the same transaction. */
   first?: (tx: Db) => Promise<void>
 }
 
-/** Sets a password, after which no session and no link that would set another one counts. How many sessions it ended. */
+/** Sets a password, and ends sessions and reset links. Returns how many sessions it ended. */
 export const replacePassword = (
   { accounts, sessions, resets, mails, openIdLogins }: Store,
   db: DbSession,
@@ -23,7 +23,7 @@ export const replacePassword = (
       await first?.(tx)
       await accounts.setPassword(tx, accountId, hash)
       await resets.closeAll(tx, accountId, Date.now())
-      // Set from outside, by who has the e-mail: somebody else may have made the account with that, by a provider that did not look.
+      // A reset disconnects the provider: somebody else may have made the account there with an unverified e-mail.
       if (keepSession === undefined) await openIdLogins.removeAll(tx, accountId)
       for (const notice of notices) await mails.add(tx, notice)
       return sessions.removeAll(tx, accountId, keepSession)

@@ -22,7 +22,7 @@ export const resetStore = {
     return found
   },
 
-  /** Whether it could be used. */
+  /** Uses the link up. False if it was used before or has expired. */
   async use(db: Db, hash: string, now: number): Promise<boolean> {
     const isOpen = and(
       eq(passwordResets.hash, hash),

@@ -18,12 +18,12 @@ const ANSWER_MS = 300
 /** Instead of an account's number: nobody's. */
 const NOBODY = 0
 
-/** A new password for who does not know the old one. */
+/** Sets a new password without the old one. */
 export function resetRules(parts: AccountParts) {
   const { store, passwords, throttle, limits, turn, guessInTurn } = parts
 
   return {
-    /** Has a link sent to whose e-mail this is, if it is anybody's; that is for the log alone. */
+    /** Queues a mail with a reset link. The account that it returns is for the log only, never for the answer. */
     async askForReset(
       db: DbSession,
       email: string,
@@ -36,7 +36,7 @@ export function resetRules(parts: AccountParts) {
       const asked = await guessInTurn('reset', `reset ${key}`, () => throttle.guess(db, counted, async () => false))
       if (typeof asked === 'object') return throttled(asked.waitMs)
       const account = await findAccount(store, db, email)
-      // Also for nobody, which takes as long, and whoever sends mails leaves out.
+      // Queued for an unknown e-mail too, so that both take the same time. The sender drops that one.
       const about = { accountId: account?.id ?? NOBODY, language }
       for (const mail of noticesFor(parts, about, [{ kind: 'reset', address: null }])) {
         await db.repeatable(() => store.mails.add(db, mail))

@@ -66,7 +66,7 @@ export function identityFrom(name: string | undefined, email: string | undefined
 /** Stands in for what was left as it was: that is not checked, as it may have come from another application. */
 const UNTOUCHED = { name: '-', email: 'a@b' }
 
-/** What of its name and e-mail somebody changes. */
+/** Checks the form of name and e-mail, and returns the fields that were changed. */
 export function checkIdentityChange(
   form: RawForm,
   present: Owner
@@ -167,7 +167,7 @@ function checkNewPassword(raw: unknown, owner: Owner): Field<string> {
   return weakness ? fail(weakness) : { value: password }
 }
 
-/** As much of a field as may matter beside another, which is refused by itself where it is none. */
+/** The start of another field, to compare a password with. That field has its own check. */
 const asText = (raw: unknown): string => (typeof raw === 'string' ? raw.slice(0, MAX_EMAIL) : '')
 
 /** A password to compare, not to choose: only what would waste a hash is refused. */

@@ -49,7 +49,7 @@ export async function addAccount(
   if (!added) return undefined
   const account = await accounts.findByEmailKey(db, key)
   if (!account) throw new Error('an account just added cannot be found')
-  // Of an account that was deleted by hand, where the database gives its id again.
+  // The database may reuse the id of an account that was deleted by hand, whose other rows are still there.
   await clear(store, account.id, () => db)
   return { id: account.id, name, email }
 }

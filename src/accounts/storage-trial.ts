@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto'
 import type { DbSession } from '../store/db-session.ts'
 import type { SessionStore } from './session-queries.ts'
 
-/** Nobody has it. */
+/** An id that no account has. */
 const NOBODY = 0
 /** Some 30 KB: more than the page that any database has left half empty. */
 const ROWS = 64

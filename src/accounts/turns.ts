@@ -1,6 +1,6 @@
 import { tooBusy } from '../errors.ts'
 
-/** Of each kind; who comes later is told to try again. */
+/** The longest queue of each kind. Further work is refused as busy. */
 const MAX_WAITING = 200
 const MAX_WAIT_MS = 6000
 

@@ -15,7 +15,7 @@ export const pageKey = (fields: RawForm, ...what: (string | number)[]): string |
   return operation === '' ? undefined : digest(operation, ...what)
 }
 
-/** What pages say of a reason; `own` are their own words for it. @throws AppError not_found */
+/** Looks up the code and text of a refusal; `own` replaces the text. @throws AppError not_found */
 function sayWhy(reason: Reason, own: MessageKey | undefined): { error: string; key: MessageKey; params?: Params } {
   const { error, key, params }: RefusalTexts = refusals[reason]
   if (error === undefined || key === undefined) throw notFound()

@@ -19,7 +19,7 @@ const TYPES: Record<string, string> = {
 const ENCODINGS = { br: '.br', gzip: '.gz' } as const
 type Encoding = keyof typeof ENCODINGS
 
-/** Of each asset's plain name its name with the hash of what is in it. */
+/** Maps each asset's plain name to its name with a content hash. */
 export type AssetNames = ReadonlyMap<string, string>
 
 export const readAssetNames = (): AssetNames =>

@@ -24,7 +24,7 @@ export function sentValues(request: FastifyRequest, name: string): string[] {
   return values
 }
 
-/** Under the prefix, whatever is known of the way here: no browser sends those without TLS. */
+/** The values under the `__Host-` name, which browsers send over TLS only. */
 const protectedValues = (request: FastifyRequest, name: string): string[] => sentValues(request, HOST_PREFIX + name)
 
 /** The values of a cookie that count: where there is TLS, no other host can have set them. */
@@ -105,7 +105,7 @@ export interface SessionProof {
 
 /** Apache's `stickysession` takes what follows the first dot for the route, so an id `abc.web1` is sent as `abc~signature.web1`. */
 const SIGNED_ID = /^([\w-]{32})~([\w-]{43})((?:\.[\w-]{1,64})?)$/
-/** Of one browser; with more, somebody keeps the database busy. */
+/** Session cookies that are looked up per request: each costs a query. */
 const MAX_PROOFS = 4
 
 /** Session ids, signed into cookies and read from them. */

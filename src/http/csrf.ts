@@ -17,7 +17,7 @@ declare module 'fastify' {
 }
 
 const COOKIE = 'carrinho_csrf'
-/** More cookies of one name than this are somebody's game. */
+/** Cookies of this name that are tried per request: each costs a hash. */
 const MAX_SECRETS = 10
 
 /**
@@ -29,7 +29,7 @@ export function csrf(app: FastifyInstance, { config }: { config: Config }): void
   const makers = keysFor('form', config.sessionSecrets).map(key => Tokens({ hmacKey: key.toString('base64url') }))
   const [today] = makers
   if (today === undefined) throw new Error('nothing to sign with')
-  // Forms of the release before this one: their key was made otherwise, their cookie had no `__Host-`.
+  // Open tabs of older releases have tokens with another key, and a cookie without `__Host-`.
   const before = config.sessionSecrets.map(secret =>
     Tokens({ hmacKey: createHash('sha256').update(`csrf ${secret}`).digest('base64url') })
   )

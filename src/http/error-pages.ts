@@ -18,7 +18,7 @@ export function toAppError(error: unknown): AppError {
   return new AppError('internal', 500, 'internal', { cause: error })
 }
 
-/** A request fails: what is not the fault of who sent it is in the log, and of an outage not each time. */
+/** Logs the server's own failures. Those of an outage are counted instead of logged one by one. */
 export function failureLog(flood: FloodLog): (raw: unknown, request: FastifyRequest) => AppError {
   return (raw, request) => {
     const error = toAppError(raw)

@@ -18,7 +18,7 @@ declare module 'fastify' {
 const FORBIDDEN = new Set(['__proto__', 'constructor', 'prototype'])
 const MAX_FIELDS = 50
 
-/** Of whatever is sent but files. */
+/** The limit for every body except uploads. */
 export const MAX_BODY_BYTES = 64 * 1024
 
 const utf8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
@@ -122,7 +122,7 @@ const isPacked = ({ headers }: FastifyRequest): boolean =>
   (headers['content-length'] !== undefined || headers['transfer-encoding'] !== undefined) &&
   !/^(identity)?$/i.test(headers['content-encoding']?.trim() ?? '')
 
-/** A body that is said to be packed is not unpacked, and what it would be read as nobody wrote. */
+/** Refuses compressed bodies: nothing here unpacks them. */
 export function refusePacked(app: FastifyInstance): void {
   app.addHook('preParsing', async (request, reply, payload) => {
     if (!isPacked(request)) return payload

@@ -4,7 +4,7 @@ import { ownValues, sentValues } from './cookies.ts'
 
 export const LANGUAGE_COOKIE = 'carrinho_lang'
 
-/** A page asks some five times. */
+/** Cached, as a page asks for its language about five times. */
 const known = new WeakMap<FastifyRequest, Language>()
 
 /** What was chosen on the page, or else what the browser asks for. */

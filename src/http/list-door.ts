@@ -134,6 +134,6 @@ export function lastListOf(request: FastifyRequest, accountId: number): number |
   return Number(owner) === accountId ? Number(list) : undefined
 }
 
-/** Where who logs in goes on, having wanted nothing else than the list. */
+/** Where to go after a login: the list that was open last, unless another page was wanted. */
 export const afterLogin = (request: FastifyRequest, accountId: number, wanted: string): string =>
   wanted === '/carrinho/' && lastListOf(request, accountId) !== undefined ? '/listas/ultima' : wanted

@@ -15,7 +15,7 @@ export function localPath(given: unknown): string | undefined {
   return path !== undefined && !path.startsWith('//') && resolved(path) === path ? path : undefined
 }
 
-/** Where the form stands that a route is sent, with what stands for `:list` in this request. */
+/** The path of the page that has this route's form, with the request's parameters filled in. */
 export const pageOfForm = ({ routeOptions, params }: FastifyRequest): string | undefined =>
   routeOptions.config.page?.replace(/:(\w+)/g, (_, name) =>
     encodeURIComponent(String((params as Record<string, unknown>)[name] ?? ''))

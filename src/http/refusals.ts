@@ -15,7 +15,7 @@ export interface RefusalTexts {
   error?: string
   /** What pages tell people. */
   key?: MessageKey
-  /** What the texts of both name. */
+  /** Values for the placeholders in both texts. */
   params?: Params
 }
 
@@ -77,7 +77,7 @@ export const refusals = {
 
 export type Reason = keyof typeof refusals
 
-/** What the texts of a problem name. */
+/** Values for the placeholders in a problem's texts. */
 export const paramsOf = (code: ProblemCode): Params =>
   Object.values<RefusalTexts>(refusals).find(({ problem }) => problem === code)?.params ?? {}
 

@@ -50,11 +50,11 @@ export interface About {
   member?: number
   role?: string
   why?: string
-  /** Where that was not the password. */
+  /** How somebody signed in, if not by password. */
   by?: 'openid'
 }
 
-/** What is refused without a look at it, and so may come by the thousand. */
+/** Events that are cheap to cause, and so may come by the thousand. */
 const FLOODS = new Set<SecurityEvent>([
   'login.throttled',
   'signup.throttled',

@@ -5,7 +5,7 @@ const HEADERS = {
   'content-type': 'image/jpeg',
   'content-security-policy': "default-src 'none'; base-uri 'none'; frame-ancestors 'none'; sandbox",
   'content-disposition': 'inline; filename="carrinho.jpg"',
-  // Asked for again each time, so that who may no longer see it does not; with the tag that costs no file.
+  // Revalidated each time, so that a former member loses access. A matching ETag saves reading the file.
   'cache-control': 'private, no-cache',
   'accept-ranges': 'bytes'
 }
@@ -39,7 +39,7 @@ export function sendJpeg(
   return reply.send(asBuffer(content.subarray(part.from, part.to + 1)))
 }
 
-/** It is what the browser has. */
+/** Answers 304: the browser has this picture already. */
 export const sendKnown = (reply: FastifyReply, hash: string): FastifyReply => {
   const { 'content-type': _, ...headers } = HEADERS
   return reply

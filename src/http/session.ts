@@ -26,15 +26,15 @@ declare module 'fastify' {
   interface Session {
     /** Undefined for whoever is not signed in. */
     signedIn?: { account: Account; createdAt: number; madeOn?: string }
-    /** Told when it begins. */
+    /** Set at the login only. */
     device?: { userAgent: string; address: string }
   }
   interface FastifyRequest {
     /** Who is signed in, read together with the session. */
     readonly account: Account | undefined
-    /** Why it could not be read who is signed in; told once what was typed is known, so that it can be kept. */
+    /** The error that kept the session from being read. Thrown after the body is parsed, so that its page keeps the input. */
     outage: unknown
-    /** What cookies prove: before it was read which session is live, and while it cannot be, several; then that one's alone. */
+    /** The validly signed session ids in the cookies. After the lookup only the live one is left. */
     sessionProofs: SessionProof[]
     /** What form tokens are bound to: this session, or none. It does not need the database. */
     sessionBinding(): string
@@ -98,7 +98,7 @@ export async function session(
     }
     const safe = live.filter(({ proof }) => proof.isProtected)
     const [first, ...others] = safe.length > 0 ? safe : live
-    // Several people's: one was planted, to have somebody write on another's list, and nobody can tell which.
+    // With sessions of several accounts, one cookie was planted and nobody can tell which: none counts.
     return others.some(({ accountId }) => accountId !== first?.accountId) ? undefined : first
   }
 
@@ -134,7 +134,7 @@ export function sessionHere({ account, session }: FastifyRequest): string {
   return sessionHash(session.sessionId)
 }
 
-/** What failed changes nothing, the cookie neither: the library would save a session again while the answer is sent. */
+/** Restores the session if `act` fails. Otherwise the library would save the new one while the answer is sent. */
 async function change(request: FastifyRequest, act: () => Promise<void>): Promise<void> {
   const earlier = request.session
   try {
@@ -216,7 +216,7 @@ function databaseSessions(store: Store, config: Config, report: (error: unknown)
       }
       find()
         .catch(error => {
-          // Some pages are of use all the same, as nobody's.
+          // Some pages still work, as for a visitor who is signed out.
           request.outage = error
           return null
         })

@@ -41,7 +41,7 @@ export function signOfLife(
     }
     done()
   })
-  // The balancer that hears 504 would ask another server, cannot any more, and says 500 in its own words: this is a page.
+  // After a 102 the balancer cannot retry, and would replace a 504 with its own error page.
   app.addHook('onSend', (_request, reply, payload, done) => {
     if (reply.statusCode === 504 && isToldToWait(reply.raw)) reply.status(503)
     done(null, payload)

@@ -79,7 +79,7 @@ export function uploads(app: FastifyInstance, room: UploadRoom, { textBytes = 0 
     if (isForeign(request)) throw foreignOrigin()
     // A text that is as short as those of other forms is read, and goes along to the login as they do.
     if (textBytes > 0 && saidBytes(request) <= MAX_BODY_BYTES) return
-    // Where that cannot be known the site says so, once the form is read.
+    // During an outage the session is unknown: the error page follows once the form is read.
     if (!request.account && !request.outage) return sendToLogin(request, reply)
   })
 

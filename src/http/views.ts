@@ -97,7 +97,7 @@ export async function views(
     }
   })
 
-  // At the address to which the provider sends back: what it is checked with is kept by the browser for that one.
+  // The login starts on the host that the provider returns to, as its cookie is kept for that host.
   const openId = config.openId ? { name: config.openId.name, url: `${config.openId.siteUrl}/login/openid` } : null
 
   // A browser asks for it before it has read any of the page.

@@ -15,7 +15,7 @@ export const mailStore = {
   due: async (db: Db, now: number, limit: number): Promise<MailRow[]> =>
     db.select().from(mails).where(lte(mails.dueAt, now)).orderBy(asc(mails.dueAt)).limit(limit),
 
-  /** Whether it still was as `mail` says: of several servers that put one off at once, one does. */
+  /** Postpones a mail unless its time has changed meanwhile, so that only one server claims it. */
   async putOff(db: Db, mail: MailRow, { dueAt, tries }: Pick<MailRow, 'dueAt' | 'tries'>): Promise<boolean> {
     const isSame = and(eq(mails.id, mail.id), eq(mails.dueAt, mail.dueAt))
     return (await db.update(mails).set({ dueAt, tries }).where(isSame)).affectedRows > 0

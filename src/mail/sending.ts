@@ -101,7 +101,7 @@ export function startMailing({ store, lifecycle, mail: config, log }: Parts): ()
       }
       log('warn', { ...about, ...why }, refused ? 'a mail was refused' : 'a mail was given up')
     }
-    // For as long as it is this server's: whoever has it next sends it again.
+    // Retried until the claim ends, as another server would then send the mail again.
     const db = store.beginJob('mail', mine.dueAt - Date.now())
     await db.repeatable(() => store.mails.remove(db, mine.id))
   }

@@ -24,7 +24,7 @@ const isOne = (accountId: number, id: string) =>
 
 /** `tokens`: what programs act with, under a hash of each. */
 export const tokenStore = {
-  /** Also one that no longer counts, with the reason. */
+  /** Finds revoked and expired tokens too, so that the caller can say why they fail. */
   async findByHash(db: Db, hash: string): Promise<UsedToken | undefined> {
     const { id, accountId, scope, expiresAt, revokedAt, lastUsedAt } = tokens
     const [token] = await db
@@ -44,7 +44,7 @@ export const tokenStore = {
     return token
   },
 
-  /** Those that count, the newest first. */
+  /** Lists the valid tokens, the newest first. */
   listLive: async (db: Db, accountId: number, now: number, limit: number): Promise<Token[]> =>
     db
       .select(shown)
@@ -64,7 +64,7 @@ export const tokenStore = {
     await db.insert(tokens).values(token)
   },
 
-  /** Another secret for a token made since then that nobody has used; whether there was such a one. */
+  /** Gives a new secret to an unused token that was made after `since`. False if there is none. */
   async replaceUnused(
     db: Db,
     { id, accountId, hash, name, scope }: Pick<TokenRow, 'id' | 'accountId' | 'hash' | 'name' | 'scope'>,
@@ -78,13 +78,13 @@ export const tokenStore = {
     return affectedRows > 0
   },
 
-  /** Whether it was there and counted. */
+  /** False if the account has no such token, or it was revoked before. */
   async revoke(db: Db, accountId: number, id: string, now: number, forgetAt: number): Promise<boolean> {
     const { affectedRows } = await db.update(tokens).set({ revokedAt: now, forgetAt }).where(isOne(accountId, id))
     return affectedRows > 0
   },
 
-  /** Unless it was used since `before`. */
+  /** Notes a use, unless one was noted since `before`. */
   async touch(db: Db, id: string, now: number, before: number): Promise<void> {
     await db
       .update(tokens)

@@ -17,7 +17,7 @@ const TOUCH_AFTER_MS = 60 * 60_000
 /** A program that was left running is still told why its token no longer counts. */
 const REMEMBERED_MS = 90 * DAY_MS
 const NEVER = Number.MAX_SAFE_INTEGER
-/** So long the form that made a token may come again, through a balancer whose server died, and show it. */
+/** For this long a repeated form shows its token, as a balancer repeats requests whose server died. */
 const SHOWN_AGAIN_MS = 10 * 60_000
 
 interface NewToken {
@@ -104,10 +104,10 @@ export function tokenRules({ tokens, beginJob }: Store, warn: (error: unknown) =
       return { account: { id: accountId, name, email }, tokenId, scope }
     },
 
-    /** Those that count, the newest first. */
+    /** Lists the valid tokens, the newest first. */
     list: (db: DbSession, accountId: number) => tokens.listLive(db, accountId, Date.now(), MAX_TOKENS),
 
-    /** From now on it opens nothing. Whether it was the account's and counted. */
+    /** False if the account has no such token, or it was revoked before. */
     async revoke(db: DbSession, accountId: number, id: string): Promise<boolean> {
       // PostgreSQL refuses a query with a NUL.
       if (hasControl(id)) return false

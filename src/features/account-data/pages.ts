@@ -30,7 +30,7 @@ export function accountDataPages(
   app.get('/conta/copia.json', async (request, reply) => {
     const now = new Date()
     const parts = data.copyOf(request.db, getAccount(request).id, now)
-    // Read before the answer begins: where there is no database, it is that of any page.
+    // Read before the answer begins, so that an outage gets the usual error page.
     const first = await parts.next()
     logSecurity(request, 'data.copied')
     reply.headers({

@@ -21,7 +21,7 @@ import type { Store } from '../../open-store.ts'
 import { answered, askAbout, questionOf } from './email-question.ts'
 
 const ACCOUNT = '/conta'
-/** Names in the address the form whose section is open. */
+/** The query parameter that names the open section. */
 const OPEN = 'abrir'
 
 /** The page's forms, each in a section that is closed until somebody wants it, or the form was refused. */
@@ -82,7 +82,7 @@ export function accountPage(app: FastifyInstance, { store, accounts, tokens, has
   })
 
   app.get('/conta', (request, reply) => respond(request, reply, { page: () => show(request, reply) }))
-  // Where browsers and password managers lead whose password is weak or known: https://w3c.github.io/webappsec-change-password-url/
+  // Password managers send people here: https://w3c.github.io/webappsec-change-password-url/
   app.get('/.well-known/change-password', (_request, reply) =>
     reply.redirect(`${ACCOUNT}?${OPEN}=password#password`, 302)
   )

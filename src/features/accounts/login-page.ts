@@ -15,7 +15,7 @@ import { signIn } from '../../http/session.ts'
 
 type KeptKey = 'login.kept' | 'login.notKept' | 'login.keptBoxes' | 'login.tooManyBoxes'
 
-/** What became of what was tapped when the session had ended, as the page's script says; without one, of what was ticked. */
+/** The message about changes that were made after the session had ended, chosen by the `kept` parameter. */
 function keptKey(kept: unknown): KeptKey | undefined {
   switch (kept) {
     case undefined:

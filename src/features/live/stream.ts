@@ -8,9 +8,9 @@ import type { ListVersion, ListWatcher } from '../../lists/watching.ts'
 
 /** So often an event says that the stream is alive: a page gives it up after 8 s of silence (web/shared/list-news.ts), balancers after 20 s. */
 const SIGN_MS = 3000
-/** Then the browser comes again, and it is asked anew who it is. */
+/** A stream ends after about this long. The browser reconnects, and its session is checked again. */
 const LIFE_MS = 5 * 60_000
-/** Of one account on this server: one more ends the oldest. */
+/** Streams per account and server: one more ends the oldest. */
 const MAX_STREAMS = 20
 
 interface Stream {
@@ -46,7 +46,7 @@ export function liveStream(site: FastifyInstance, { lifecycle, tokens, watcher }
     if (accountId === undefined) return reply.status(401).send({ error: 'unauthenticated' })
     if (wantsJson(request)) return { lists: await watcher.versions(request.db, accountId) }
 
-    // nginx would collect it.
+    // Without the second header nginx buffers the stream.
     reply.headers({ 'content-type': 'text/event-stream; charset=utf-8', 'x-accel-buffering': 'no' })
     reply.hijack()
     const response = reply.raw

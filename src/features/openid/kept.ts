@@ -14,7 +14,7 @@ export type Kept =
   | { step: 'shown'; session: string }
 
 const COOKIE = 'carrinho_openid'
-/** For whoever has to look for the password of the provider. */
+/** Long enough to look up one's password for the provider. */
 const KEPT_S = 15 * 60
 /** Browsers drop a cookie with more than 4096, its name among them. */
 const MAX_LENGTH = 4000
@@ -50,7 +50,7 @@ export function openIdCookie(secrets: string[]) {
       const now = Date.now()
       const value = write(kept, now)
       const isShort = value.length <= MAX_LENGTH || !('next' in kept)
-      // Of a page that brings along more text than a browser keeps, the page alone.
+      // If `next` is too long for a cookie, its query is dropped.
       setCookie(
         reply,
         COOKIE,

@@ -29,7 +29,7 @@ interface Parts extends OpenIdParts {
 export async function openIdLogin(site: FastifyInstance, parts: Parts): Promise<void> {
   const { provider, cookie, name, accounts, maySignUp } = parts
 
-  /** Who was never here by the provider: has an account, gets one, or is told why not. */
+  /** Handles a provider's user at their first visit: connects their account, makes one, or says why not. */
   const receive = async (request: FastifyRequest, reply: FastifyReply, person: Person, next: string) => {
     const { db } = request
     const back = loginPath(next)
@@ -62,7 +62,7 @@ export async function openIdLogin(site: FastifyInstance, parts: Parts): Promise<
     })
   }
 
-  /** Who was signed in already, and went there from the own account's page: `asked` says whose that was, and when. */
+  /** Handles the return of somebody who went to the provider from their account page. */
   const returnToAccount = async (
     request: FastifyRequest,
     reply: FastifyReply,
@@ -97,7 +97,7 @@ export async function openIdLogin(site: FastifyInstance, parts: Parts): Promise<
     })
 
     pages.get(CALLBACK, async (request, reply) => {
-      // The answer is good for one visit: not for one that cannot end well.
+      // The provider's code works once, so it is not spent during an outage.
       if (request.outage) throw request.outage
       const asked = cookie.read(request)
       if (asked?.kept.step !== 'asked') {
@@ -113,7 +113,7 @@ export async function openIdLogin(site: FastifyInstance, parts: Parts): Promise<
       } catch (error) {
         return tellFailure(request, reply, name, accountId === undefined ? loginPath(next) : ACCOUNT_PAGE, error)
       }
-      // What has passed was the provider's time.
+      // The wait for the provider does not count against the database's deadline.
       request.db.renew()
       const known = await accounts.findByOpenId(request.db, loginOf(person), person.email)
       if (accountId !== undefined) {

@@ -50,7 +50,7 @@ export function openIdProvider({ issuer, clientId, clientSecret }: OpenId, redir
   const discover = async (): Promise<Client.Configuration> => {
     const client = await load()
     const { protocol } = new URL(issuer)
-    // What a client uses that was registered without naming a method.
+    // Basic authentication is the default for a client that was registered without a method.
     const authenticate: Client.ClientAuth = (server, ...rest) => {
       const methods = server.token_endpoint_auth_methods_supported ?? ['client_secret_basic']
       const isBasic = methods.includes('client_secret_basic')
@@ -132,7 +132,7 @@ export function openIdProvider({ issuer, clientId, clientSecret }: OpenId, redir
   }
 }
 
-/** What is not done in time goes on, for whoever comes next. @throws ProviderError */
+/** Stops waiting after `PATIENCE_S`. The work goes on, and the next request may use its result. @throws ProviderError */
 async function inTime<R>(work: () => Promise<R>): Promise<R> {
   const ended = new AbortController()
   const patience = sleep(PATIENCE_S * 1000, undefined, { signal: ended.signal }).then(() => {
@@ -159,7 +159,7 @@ function outcomeOf(error: unknown): NotSignedIn {
   return code === 'invalid_grant' ? 'stale' : 'away'
 }
 
-/** Codes and our library's messages alone: what the provider describes may be somebody. */
+/** Keeps only codes and the library's messages: the provider's description may hold personal data. */
 function describe(error: unknown): string {
   const { code, error: said, message, cause } = error as Record<string, unknown>
   const own = [code, said, message].filter(part => typeof part === 'string').join(': ')

@@ -50,7 +50,7 @@ export async function sendToProvider(
   }
 }
 
-/** @throws what is not the provider's */
+/** Logs a ProviderError and shows it on the page `back`. @throws any other error */
 export function tellFailure(
   request: FastifyRequest,
   reply: FastifyReply,

@@ -146,6 +146,6 @@ export function sharingPage(pages: FastifyInstance, { config, lists, sharing }: 
   )
 }
 
-/** For a phone's camera; undefined where the link is only the end of one. */
+/** The link as a QR code; undefined where the link is only a path. */
 const codeOf = (url: string): string | undefined =>
   url.startsWith('/') ? undefined : renderSVG(url, { border: 2, pixelSize: 4 })

@@ -78,7 +78,7 @@ interface Good {
   headers?: Record<string, object>
 }
 
-/** The same for what has an ETag, and is not sent to who has it. */
+/** Like `answers`, for a route that has an ETag and may answer 304. */
 export const answersUnlessKnown = (
   good: Good | readonly Good[],
   ...others: readonly number[]

@@ -2,7 +2,7 @@ import type { FastifyInstance } from 'fastify'
 import { decodeBytes, parseQuery, refuseCharset, refusePacked } from '../forms.ts'
 import { invalid, Problem } from './problem.ts'
 
-/** What has nothing to say may be left out, or say nothing. @throws Problem invalid */
+/** A route without a body schema takes no body, or `{}`. @throws Problem invalid */
 function refuseMembers(body: unknown): void {
   if (typeof body !== 'object' || body === null || Array.isArray(body)) {
     const error = { key: 'problem.field.type', params: { type: 'object' } } as const

@@ -125,7 +125,7 @@ export function parseItemRef(text: string): number | string | undefined {
 
 export const itemIdOf = ({ id: number, uid }: { id: number; uid: string | null }): string => uid ?? String(number)
 
-/** `list`: by which it is named where its pictures are. */
+/** `list` is used in the addresses of the item's pictures. */
 export const itemAsJson = (item: Omit<Item, 'quantity'>, list: ListId): ItemJson => ({
   id: itemIdOf(item),
   name: item.type,
@@ -148,7 +148,7 @@ export function toThousandths(quantity: number): number | undefined {
 type Content = Omit<ItemChangesBody, 'done'>
 type WrongContent = { field: keyof Content; error: FieldError }
 
-/** What its schema cannot say of an item's fields; those that are there, as they are stored. */
+/** Checks what the schema cannot, and converts the given fields to their stored form. */
 export function readContent(body: Content): { value: Partial<NewItem>; wrong: WrongContent[] } {
   const wrong: WrongContent[] = []
   const value: Partial<NewItem> = {}
@@ -181,7 +181,7 @@ export function readContent(body: Content): { value: Partial<NewItem>; wrong: Wr
   return { value, wrong }
 }
 
-/** As the rule that edits wants it: what each field shall be. */
+/** Converts fields to the edits that the rules take. */
 export const editsOf = ({ type, thousandths, unit, shop, note }: Partial<NewItem>, done?: boolean): Edits => ({
   ...(type !== undefined && { type: { value: type } }),
   ...(thousandths !== undefined && { thousandths: { value: thousandths } }),

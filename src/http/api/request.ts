@@ -41,7 +41,7 @@ export function keyOf({ headers }: FastifyRequest): string {
 
 export const etagOf = (version: number): string => `"${version}"`
 
-/** As rules have it: nothing where whatever is there will do, a version that never was where no ETag is one of ours. */
+/** Reads `If-Match` as versions: none for `*`, and the impossible version -1 where no tag is ours. */
 export function seenBy({ headers }: FastifyRequest): { ifVersions?: number[] } {
   const tags = tagsIn(headers['if-match'] ?? '*')
   if (tags === '*') return {}
@@ -56,12 +56,12 @@ export function sendVersion(request: FastifyRequest, reply: FastifyReply, versio
   return isKnown(request, etag) ? reply.status(304).send() : reply.send(body)
 }
 
-/** That the change was made before, and this is its answer again. */
+/** Marks the answer to a repeated request. */
 export function replayed(reply: FastifyReply, status: 'done' | 'already'): FastifyReply {
   return status === 'already' ? reply.header('idempotency-replayed', 'true') : reply
 }
 
-/** What most requests take is a fraction of it; who waited so long is better off knowing. */
+/** How long a repeated request waits for the first one. */
 const PATIENCE_MS = 2000
 const RETRY_AFTER_SECONDS = 1
 

@@ -41,10 +41,10 @@ export function validation(app: FastifyInstance): void {
   }
   const compile: FastifySchemaCompiler<SchemaOfValues> = ({ schema: given, httpPart }) => {
     const schema = named(given)
-    // Bytes are looked at by who takes them.
+    // The route checks a binary body itself.
     if (schema.format === 'binary') return () => true
     const isOfUrl = httpPart === 'querystring' || httpPart === 'params'
-    // For the first request, as all of them at once would hold the start up.
+    // Compiled at the first request: compiling all schemas would slow the start.
     let validate: ValidateFunction | undefined
     return data => {
       validate ??= ajv.compile(httpPart === 'headers' ? lowerCased(schema) : schema)
