@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
-import { closeSync, openSync } from 'node:fs'
+import { closeSync, copyFileSync, mkdirSync, openSync } from 'node:fs'
 import { join } from 'node:path'
 import { freshDatabase, type TestDatabase } from './databases.ts'
 import { type Engine, skipUnlessInCi } from './engines.ts'
+import { cli, cliFile } from './processes.ts'
 import { type Scope, tempFolder } from './scope.ts'
 
 /** What docs/operating.md tells operators to type, for the server that a URL names. */
@@ -41,12 +42,20 @@ export function skipWithoutBackup(engine: Engine): string | undefined {
   return skipUnlessInCi(isThere ? undefined : `${program} is not on this machine`)
 }
 
-/** Another database, into which a backup of this one was put. */
-export async function restoredBackup(t: Scope, database: TestDatabase): Promise<TestDatabase> {
+/** Another database, into which a backup of this one was put. `program` is the release that backs up an embedded one. */
+export async function restoredBackup(t: Scope, database: TestDatabase, program = cliFile): Promise<TestDatabase> {
   const { engine } = database
-  assert.ok(engine !== 'sqlite')
   const file = join(await tempFolder(t), 'backup')
   const restored = await freshDatabase(t, engine, { migrate: false })
+  if (engine === 'sqlite') {
+    const { code, stderr } = await cli(['backup', file], database.env, '', program)
+    assert.equal(code, 0, stderr)
+    const folder = String(restored.env.DATA_DIR)
+    mkdirSync(folder)
+    copyFileSync(file, join(folder, 'carrinho.db'))
+    copyFileSync(join(String(database.env.DATA_DIR), 'session-secret'), join(folder, 'session-secret'))
+    return restored
+  }
   const from = new URL(String(database.url))
   const env = { ...process.env, MYSQL_PWD: from.password }
   runWithFiles(commands[engine].dump(from), env, { stdout: file })

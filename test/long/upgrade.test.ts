@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { test } from 'node:test'
+import { join } from '../helper/invitations.ts'
 import {
   additionForm,
-  type Client,
+  Client,
   cli,
   cliFile,
   defer,
@@ -31,7 +32,7 @@ import {
 
 interface Release {
   commit: string
-  /** Has numbered changes, tokens and the API; what came before them stops serving when they come. */
+  /** It has the API and `carrinho backup`, and can serve on today's schema. The first release has and can do none of these. */
   hasApi: boolean
 }
 
@@ -41,7 +42,7 @@ const releases: Release[] = [
   { commit: '3134f10', hasApi: true }
 ]
 
-/** Of what is there now, what was there before: later releases say more. */
+/** `now` without the properties that `before` lacks, as later releases add some. */
 function known(before: unknown, now: unknown): unknown {
   if (Array.isArray(before) && Array.isArray(now)) return now.map((each, index) => known(before[index], each))
   if (before === null || typeof before !== 'object' || now === null || typeof now !== 'object') return now
@@ -158,76 +159,88 @@ function startWriting(t: Scope, site: { url: string }, person: Client, token: st
 }
 
 for (const { commit, hasApi } of releases) {
-  forEachEngine(
-    `an upgrade from ${commit}, server by server`,
-    engine => {
-      const skip = skipWithout(commit) ?? skipWithoutBackup(engine) ?? skipWithoutHaproxy() ?? false
-      test('keeps data, backups, open pages and programs, and loses nothing written meanwhile', { skip }, async t => {
-        const old = await earlierRelease(commit)
-        const database = await freshDatabase(t, engine, { migrate: false })
-        const files = await tempFolder(t)
-        const patience = {
-          DB_CONNECT_MS: patiently(5000),
-          DB_STATEMENT_MS: patiently(5000),
-          DB_REQUEST_MS: patiently(20_000)
-        }
-        const env = { ...database.env, ...patience, FILES_DIR: files, DRAIN_MS: '1000' }
-        const run = async (args: string[], program = cliFile, where = database) => {
-          const { code, stdout, stderr } = await cli(args, { ...where.env, ...patience }, '', program)
-          assert.equal(code, 0, stderr)
-          return stdout
-        }
-        await run(['migrate'], old)
-        const servers = await Promise.all([1, 2].map(() => startServer(t, env, { cli: old })))
-        const site = await startHaproxy(t, webBalancer(servers))
-        await untilByTurns(site)
+  forEachEngine(`an upgrade from ${commit}, server by server`, engine => {
+    const skip = skipWithout(commit) ?? skipWithoutBackup(engine) ?? skipWithoutHaproxy() ?? false
+    test('keeps data, backups, open pages and programs, and loses nothing written meanwhile', { skip }, async t => {
+      const old = await earlierRelease(commit)
+      const database = await freshDatabase(t, engine, { migrate: false })
+      const files = await tempFolder(t)
+      const patience = {
+        DB_CONNECT_MS: patiently(5000),
+        DB_STATEMENT_MS: patiently(5000),
+        DB_REQUEST_MS: patiently(15_000)
+      }
+      const env = { ...database.env, ...patience, FILES_DIR: files, DRAIN_MS: '1000' }
+      const run = async (args: string[], program = cliFile, where = database) => {
+        const { code, stdout, stderr } = await cli(args, { ...where.env, ...patience }, '', program)
+        assert.equal(code, 0, stderr)
+        return stdout
+      }
+      await run(['migrate'], old)
+      const servers = await Promise.all([1, 2].map(() => startServer(t, env, { cli: old })))
+      const site = await startHaproxy(t, webBalancer(servers))
+      await untilByTurns(site)
 
-        const join = async () => {
-          const client = await signedIn(t, site)
-          const token = hasApi && (await run(['token', 'add', client.account.email, '--scope', 'write'], old))
-          return { client, token: token ? token.trim() : undefined }
-        }
-        const [ana, rui, writer] = [await join(), await join(), await join()]
-        for (const tipo of ['🥖 baguete', 'Maçãs', '\\ "; \'--', 'מלפפון']) {
-          assert.equal((await ana.client.addItem({ tipo })).status, 303)
-        }
-        if (ana.token) await fillLists(site, ana.token)
-        await ana.client.get('/carrinho/')
-        const openPage = additionForm(ana.client, { tipo: 'Ovos' })
-        const readAll = async (server: { url: string }) => {
-          for (const { client } of [ana, rui]) client.moveTo(server)
-          return [await everythingOf(ana.client, ana.token), await everythingOf(rui.client, rui.token)]
-        }
-        const before = await readAll(site)
-        const backup = await restoredBackup(t, database)
+      const signUp = async () => {
+        const client = await signedIn(t, site)
+        const token = hasApi && (await run(['token', 'add', client.account.email, '--scope', 'write'], old))
+        return { client, token: token ? token.trim() : undefined }
+      }
+      const [ana, rui, writer] = [await signUp(), await signUp(), await signUp()]
+      for (const tipo of ['🥖 baguete', 'Maçãs', '\\ "; \'--', 'מלפפון']) {
+        assert.equal((await ana.client.addItem({ tipo })).status, 303)
+      }
+      if (ana.token) await fillLists(site, ana.token)
+      const key = randomUUID()
+      const addSalt = async () =>
+        ana.token && (await callApi(site, ana.token, 'POST', '/lists/first/items', { name: 'Sal' }, key)).json()
+      const salt = await addSalt()
+      await ana.client.get('/carrinho/')
+      const openPage = additionForm(ana.client, { tipo: 'Ovos' })
+      const readAll = async (server: { url: string }) => {
+        for (const { client } of [ana, rui]) client.moveTo(server)
+        return [await everythingOf(ana.client, ana.token), await everythingOf(rui.client, rui.token)]
+      }
+      const before = await readAll(site)
+      const backup = await restoredBackup(t, database, hasApi ? old : cliFile)
 
-        const writing = startWriting(t, site, writer.client, writer.token)
+      const writing = startWriting(t, site, writer.client, writer.token)
+      await writing.goesOn()
+      await run(['migrate'])
+      if (hasApi) await writing.goesOn()
+      for (const server of servers) {
+        assert.equal(await server.stop(), 0)
+        await startServer(t, { ...env, PORT: String(server.port), SERVER_NAME: server.name })
         await writing.goesOn()
-        await run(['migrate'])
-        if (hasApi) await writing.goesOn()
-        for (const server of servers) {
-          assert.equal(await server.stop(), 0)
-          await startServer(t, { ...env, PORT: String(server.port), SERVER_NAME: server.name })
-          await writing.goesOn()
-        }
-        assert.doesNotMatch(await run(['migrate']), /held back/)
-        await writing.stop()
-        t.diagnostic(`${writing.written.length} written, ${writing.failures.length} of them again`)
-        if (hasApi) assert.deepEqual(writing.failures, [])
-        assert.deepEqual((await writer.client.items()).map(({ tipo }) => tipo).sort(), writing.written.sort())
+      }
+      assert.doesNotMatch(await run(['migrate']), /held back/)
+      await writing.stop()
+      t.diagnostic(`${writing.written.length} written, ${writing.failures.length} of them again`)
+      if (hasApi) assert.deepEqual(writing.failures, [])
+      assert.deepEqual((await writer.client.items()).map(({ tipo }) => tipo).sort(), writing.written.sort())
 
-        assert.deepEqual(known(before, await readAll(site)), before)
-        for (let time = 1; time <= 2; time++) {
-          assert.equal((await ana.client.postRaw('/carrinho/', openPage)).status, 303)
-        }
-        assert.equal((await ana.client.items()).filter(({ tipo }) => tipo === 'Ovos').length, 1)
+      assert.deepEqual(known(salt, await addSalt()), salt, 'a program repeats what it sent to the old release')
+      assert.deepEqual(known(before, await readAll(site)), before)
+      await new Client(t, site).login(ana.client.account)
+      for (let time = 1; time <= 2; time++) {
+        assert.equal((await ana.client.postRaw('/carrinho/', openPage)).status, 303)
+      }
+      assert.equal((await ana.client.items()).filter(({ tipo }) => tipo === 'Ovos').length, 1)
 
-        await run(['migrate'], cliFile, backup)
-        // As if put back a while later: the old servers, which took their marks along, are no longer looked for in the folder.
-        await backup.query('delete from file_folders')
-        assert.deepEqual(known(before, await readAll(await startServer(t, { ...env, ...backup.env }))), before)
-      })
-    },
-    ['mariadb', 'postgres']
-  )
+      // The way back, after a list was shared, which no earlier release knows of.
+      await join(ana.client, rui.client)
+      const back = await cli(['migrate'], env, '', old)
+      assert.equal(back.code, hasApi ? 0 : 1, back.stderr)
+      if (hasApi) {
+        await readAll(await startServer(t, env, { cli: old }))
+        assert.equal((await ana.client.addItem({ tipo: 'Mel' })).status, 303)
+        assert.equal((await ana.client.get('/carrinho/historico')).status, 200)
+      }
+
+      await run(['migrate'], cliFile, backup)
+      // As if put back a while later: the old servers, which took their marks along, are no longer looked for in the folder.
+      await backup.query('delete from file_folders')
+      assert.deepEqual(known(before, await readAll(await startServer(t, { ...env, ...backup.env }))), before)
+    })
+  })
 }
