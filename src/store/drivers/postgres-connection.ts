@@ -134,7 +134,8 @@ class PostgresConnection extends ServerConnection {
         { ...asked, values: params, rowMode: 'array' },
         (error: unknown, result: pg.QueryArrayResult) => {
           if (error) {
-            const { code } = error as { code?: unknown }
+            // A socket's EPIPE looks like a SQLSTATE, and a DatabaseError about unreadable bytes has none.
+            const code = error instanceof pg.DatabaseError ? error.code : undefined
             if (code === IS_THERE_ALREADY) areSessionsLent = true
             reject(isSqlState(code) ? error : new ConnectionLost(error))
           } else if (result.rows.length === 0 && result.command !== 'SELECT' && SELECT.test(text)) {
