@@ -27,6 +27,7 @@ export const overdue = (now: number): Record<Prunable, number> => ({
   sessions: now,
   changes: now - KEEP_CHANGES_MS,
   lists: now - KEEP_CHANGES_MS,
+  invitations: now - KEEP_CHANGES_MS,
   loginFailures: now - FAILURE_WINDOW_MS,
   servers: now - KEEP_SERVERS_MS,
   fileFolders: now - KEEP_SERVERS_MS,

@@ -1,12 +1,14 @@
-import { lt } from 'drizzle-orm'
+import { and, inArray, lt, type SQL } from 'drizzle-orm'
 import type { PgColumn, PgTable } from 'drizzle-orm/pg-core'
-import type { Db } from './db.ts'
+import { type Db, padded } from './db.ts'
 import {
   changes,
   fileFolders,
+  invitations,
   lists,
   loginFailures,
   mails,
+  members,
   passwordResets,
   servers,
   sessions,
@@ -17,8 +19,8 @@ import {
 const prunable = {
   sessions: { table: sessions, column: sessions.expiresAt },
   changes: { table: changes, column: changes.at },
-  /** Those that are on the way out. */
   lists: { table: lists, column: lists.removedAt },
+  invitations: { table: invitations, column: invitations.expiresAt },
   loginFailures: { table: loginFailures, column: loginFailures.failedAt },
   servers: { table: servers, column: servers.seenAt },
   fileFolders: { table: fileFolders, column: fileFolders.seenAt },
@@ -32,5 +34,16 @@ export type Prunable = keyof typeof prunable
 /** Deletes up to `limit` rows whose time column is before `before`; how many it deleted. */
 export async function deleteOverdue(db: Db, what: Prunable, before: number, limit: number): Promise<number> {
   const { table, column } = prunable[what]
-  return (await db.deleteSome(table, lt(column, before), limit)).affectedRows
+  const isOverdue = lt(column, before)
+  if (what === 'lists') return deleteLists(db, isOverdue, limit)
+  return (await db.deleteSome(table, isOverdue, limit)).affectedRows
+}
+
+/** Members and links go first: SQLite may give a deleted list's id to the next new list, which would inherit them. */
+async function deleteLists(db: Db, isOverdue: SQL, limit: number): Promise<number> {
+  const found = await db.select({ id: lists.id }).from(lists).where(isOverdue).limit(limit)
+  if (found.length === 0) return 0
+  const ids = padded(found.map(({ id }) => id))
+  for (const table of [members, invitations]) await db.delete(table).where(inArray(table.listId, ids))
+  return (await db.delete(lists).where(and(inArray(lists.id, ids), isOverdue))).affectedRows
 }
