@@ -2,7 +2,7 @@ import { availableParallelism, hostname } from 'node:os'
 import { isAbsolute, join, resolve } from 'node:path'
 import { ConfigError } from '../errors.ts'
 import { type Database, readDatabase } from './database-url.ts'
-import { type Env, EnvReader, isAddress, isHost, quote } from './env-reader.ts'
+import { type Env, EnvReader, isAddress, isHost, quote, quoteUrl } from './env-reader.ts'
 import { type Mail, readMail } from './mail.ts'
 import { type OpenId, readOpenId } from './openid.ts'
 import { MIN_SECRET, readSecrets } from './session-secret.ts'
@@ -164,7 +164,7 @@ function readPublicUrl(reader: EnvReader): string | undefined {
     !url.hash &&
     !url.username
   if (isSite) return url.origin
-  reader.fail(`PUBLIC_URL: got ${quote(given)}, expects where people reach the site, as in https://lista.example`)
+  reader.fail(`PUBLIC_URL: got ${quoteUrl(given)}, expects where people reach the site, as in https://lista.example`)
   return undefined
 }
 
@@ -219,7 +219,8 @@ function readTrustProxy(reader: EnvReader): string[] {
       (prefix === undefined || /^\d{1,3}$/.test(prefix)) &&
       rest.length === 0
     const bits = address?.includes(':') ? 128 : 32
-    if (!named && !(valid && Number(prefix ?? 0) <= bits)) {
+    const length = Number(prefix ?? bits)
+    if (!named && !(valid && length >= 1 && length <= bits)) {
       reader.fail(
         `TRUST_PROXY: got ${quote(item)}, expects addresses or networks of balancers, as in 172.30.1.183 or 172.30.1.0/24`
       )

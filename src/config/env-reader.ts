@@ -61,5 +61,8 @@ export class EnvReader {
 
 export const quote = (value: string) => JSON.stringify(value.length > 80 ? `${value.slice(0, 80)}…` : value)
 
+/** As `quote`, but hides a URL that may hold a password. */
+export const quoteUrl = (value: string) => (value.includes('@') ? 'one with a user name' : quote(value))
+
 export const isAddress = (text: string) => isIP(text) !== 0
 export const isHost = (text: string) => isAddress(text) || /^[a-z0-9_]([a-z0-9._-]{0,251}[a-z0-9_])?$/i.test(text)

@@ -1,4 +1,4 @@
-import { type EnvReader, quote } from './env-reader.ts'
+import { type EnvReader, quote, quoteUrl } from './env-reader.ts'
 
 /** With whom people may sign in, beside their password here. */
 export interface OpenId {
@@ -44,8 +44,8 @@ function readIssuer(reader: EnvReader, issuer: string): URL | undefined {
   const url = URL.canParse(issuer) ? new URL(issuer) : undefined
   const isSafe = url?.protocol === 'https:' || (url?.protocol === 'http:' && isThisMachine(url.hostname))
   if (url && isSafe && !url.username && !url.search && !url.hash) return url
-  // Somebody may have put a password in it.
-  const shown = url?.username ? 'one with a user name' : quote(issuer)
-  reader.fail(`OIDC_ISSUER: got ${shown}, expects the provider's address, as in https://id.example/realms/familia`)
+  reader.fail(
+    `OIDC_ISSUER: got ${quoteUrl(issuer)}, expects the provider's address, as in https://id.example/realms/familia`
+  )
   return undefined
 }

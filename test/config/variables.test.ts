@@ -50,7 +50,7 @@ describe('a wrong value', () => {
       ['LOG_LEVEL', ['verbose'], ['trace', 'silent', 'info']],
       [
         'TRUST_PROXY',
-        ['all', '10.0.0.0/99', 'true', '1.2.3', 'my-balancer'],
+        ['all', '10.0.0.0/99', '0.0.0.0/0', '::/0', 'true', '1.2.3', 'my-balancer'],
         ['10.0.0.1', '10.0.0.0/8, ::1', 'loopback']
       ],
       ['SERVER_NAME', ['web 01', 'a\r\nb', 'x'.repeat(65), 'ção'], ['web01', 'web-01.example']],
@@ -110,6 +110,8 @@ describe('a wrong value', () => {
     const hidden = 'hunter2-very-secret'
     for (const env of [
       { SESSION_SECRET: `${hidden},x` },
+      { PUBLIC_URL: `https://ana:${hidden}@lista.example` },
+      { OIDC_ISSUER: `ana:${hidden}@id.example` },
       { METRICS_TOKEN: `${hidden} ${hidden}` },
       { DB_HOST: `mysql://ana:${hidden}@db:99999/carrinho`, SESSION_SECRET: secret },
       { DB_HOST: `nosql://ana:${hidden}@db/carrinho`, SESSION_SECRET: secret },
