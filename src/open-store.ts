@@ -36,11 +36,11 @@ export async function openDialect(config: Config, events: StoreEvents): Promise<
     }
     case 'mysql': {
       const { mysqlDialect } = await import('./store/drivers/mysql.ts')
-      return mysqlDialect({ database: { ...database, engine: 'mysql' }, limits, causalReads, events })
+      return mysqlDialect({ database, limits, causalReads, events })
     }
     case 'postgres': {
       const { postgresDialect } = await import('./store/drivers/postgres.ts')
-      return postgresDialect({ database: { ...database, engine: 'postgres' }, limits, causalReads, events })
+      return postgresDialect({ database, limits, causalReads, events })
     }
   }
 }

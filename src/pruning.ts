@@ -54,12 +54,7 @@ export async function prune(store: Store, now = Date.now(), signal?: AbortSignal
 }
 
 /** Prunes now and then, at moments that differ between servers. Returns a function that stops it. */
-export function startPruning(
-  store: Store,
-  files: Files,
-  report: (error: unknown, pruned: number) => void,
-  everyMs = EVERY_MS
-): () => void {
+export function startPruning(store: Store, files: Files, report: (error: unknown, pruned: number) => void): () => void {
   const aborter = new AbortController()
   let timer: NodeJS.Timeout
   const plan = () => {
@@ -72,7 +67,7 @@ export function startPruning(
             if (!aborter.signal.aborted) plan()
           })
       },
-      everyMs * (0.5 + Math.random())
+      EVERY_MS * (0.5 + Math.random())
     ).unref()
   }
   plan()

@@ -94,11 +94,6 @@ export function openFiles(folder: FilesFolder | undefined, { changed, damaged }:
       return !folder ? 'off' : isForeign ? 'foreign' : away ? 'away' : undefined
     },
 
-    /** Processes that wait for the folder and could not be ended. */
-    get stuck(): number {
-      return keepers.stuck + scalers.stuck
-    },
-
     /** Makes of what somebody sent what is kept of it. Needs no folder. @throws FilesError */
     scale: (sent: Uint8Array): Promise<Scaled | { refused: NotTaken }> =>
       scalers.ask('scale', { sent }, SCALE_MS).catch(error => {

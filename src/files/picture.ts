@@ -15,20 +15,14 @@ sharp.unblock({
 sharp.cache(false)
 sharp.concurrency(1)
 
-const startsWith = (sent: Uint8Array, at: number, text: string) =>
-  Buffer.from(sent.buffer, sent.byteOffset + at, Math.max(0, Math.min(text.length, sent.length - at))).toString(
-    'latin1'
-  ) === text
-
-/** By what is in it: names and what browsers call it are anybody's to choose. */
+/** Judges by the first bytes, as the sender chooses the file's name and its content type. */
 function kindOf(sent: Uint8Array): 'taken' | NotTaken {
   if (sent.length === 0) return 'empty'
-  if (startsWith(sent, 0, '\xff\xd8\xff') || startsWith(sent, 0, '\x89PNG\r\n\x1a\n')) return 'taken'
-  if (startsWith(sent, 0, 'RIFF') && startsWith(sent, 8, 'WEBP')) return 'taken'
-  const isHeic = startsWith(sent, 4, 'ftyp') && /^(hei[cmsx]|hev[cmsx]|mif1|msf1)/.test(brandOf(sent))
-  return isHeic ? 'heic' : 'kind'
+  const head = Buffer.from(sent.subarray(0, 12)).toString('latin1')
+  if (head.startsWith('\xff\xd8\xff') || head.startsWith('\x89PNG\r\n\x1a\n')) return 'taken'
+  if (/^RIFF.{4}WEBP/s.test(head)) return 'taken'
+  return /^.{4}ftyp(hei[cmsx]|hev[cmsx]|mif1|msf1)/s.test(head) ? 'heic' : 'kind'
 }
-const brandOf = (sent: Uint8Array) => Buffer.from(sent.subarray(8, 12)).toString('latin1')
 
 /** Upright, at most 1,600 px on each side, and a square to show beside it; all else that a file may carry stays behind. */
 export async function scale(sent: Uint8Array): Promise<Scaled | { refused: NotTaken }> {

@@ -92,11 +92,7 @@ export function createWorkers({ count, idleMs }: WorkersOptions) {
   const end = (worker: Worker) => {
     if (!workers.delete(worker)) return
     clearTimeout(worker.idle)
-    const job = worker.busyWith
-    if (job) {
-      settle(job)
-      job.reject(new FilesError('away', 'EENDED'))
-    }
+    if (worker.busyWith) refuse(worker.busyWith, 'EENDED')
     next()
   }
 
@@ -117,8 +113,7 @@ export function createWorkers({ count, idleMs }: WorkersOptions) {
   const begun = (job: Job) => {
     clearTimeout(job.timer)
     job.timer = setTimeout(() => {
-      settle(job)
-      job.reject(new FilesError('away', 'ETIMEDOUT'))
+      refuse(job, 'ETIMEDOUT')
       const worker = [...workers].find(({ busyWith }) => busyWith === job)
       if (worker) {
         worker.busyWith = undefined

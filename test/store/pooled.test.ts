@@ -42,7 +42,6 @@ function makeWork(
   }
   const pooled = new Pooled({
     connect: async () => connection,
-    verdict: error => (error instanceof ConnectionLost ? 'unknown' : 'again'),
     leavesConnectionSound: error => error === causalTimeout,
     isCausalTimeout: error => error === causalTimeout,
     limits: { poolSize: 1, connectMs: 1000, statementMs: 1000, requestMs: 1000 },

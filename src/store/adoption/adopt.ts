@@ -3,6 +3,8 @@ import type { Dialect, RunStatement } from '../dialect.ts'
 
 const PAGE = 5000
 const BATCH = 200
+/** Imported rows may have ids below 1. */
+const BELOW_ANY_ID = -2_147_483_648
 
 export interface Adoption {
   /** Accounts that can log in now and could not before, as their rows came from elsewhere (the guide's INSERTs). */
@@ -78,7 +80,7 @@ export async function adoptAccounts({ engine, verdict }: Dialect, run: RunStatem
 async function findWishes(run: RunStatement): Promise<{ wishes: Wish[]; keyless: number[] }> {
   const wishes: Wish[] = []
   const keyless: number[] = []
-  let after = -MAX_SAFE
+  let after = BELOW_ANY_ID
   while (true) {
     const rows = await run(
       `select id_cliente, email, email_key from clientes where id_cliente > ${after} order by id_cliente limit ${PAGE}`
@@ -95,6 +97,3 @@ async function findWishes(run: RunStatement): Promise<{ wishes: Wish[]; keyless:
     after = Number(rows.at(-1)?.[0])
   }
 }
-
-/** Below any id: imports may have brought ids below 1. */
-const MAX_SAFE = 2_147_483_648

@@ -23,7 +23,6 @@ export function mysqlDialect(options: MysqlOptions): Dialect {
   const { database, limits } = options
   const pooled = new Pooled({
     connect: () => connect(database, limits, options.causalReads),
-    verdict: mysqlVerdict,
     isCausalTimeout: isWaitTimeout,
     leavesConnectionSound,
     limits,

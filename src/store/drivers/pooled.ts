@@ -3,7 +3,7 @@ import type { Answer, Connection, NodeInfo, RunOptions } from '../connection.ts'
 import type { Run } from '../db.ts'
 import type { CausalReads, Dialect } from '../dialect.ts'
 import type { Origin, StoreEvents } from '../events.ts'
-import { CalledOff, failureName, type Verdict } from '../failures.ts'
+import { CalledOff, failureName } from '../failures.ts'
 import { NoConnection } from '../pool/errors.ts'
 import { Pool } from '../pool/pool.ts'
 import type { QueryContext } from '../query-context.ts'
@@ -13,7 +13,6 @@ export const SLOW_CONNECT_MS = 3000
 
 interface PooledOptions {
   connect(): Promise<Connection>
-  verdict(error: unknown): Verdict
   /** The node gave up waiting to see what was acknowledged before. */
   isCausalTimeout(error: unknown): boolean
   /** The server refused the statement but the connection is as good as before. */

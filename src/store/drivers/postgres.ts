@@ -24,7 +24,6 @@ export function postgresDialect(options: PostgresOptions): Dialect {
   const { database, limits } = options
   const pooled = new Pooled({
     connect: () => connect(database, limits, options.causalReads),
-    verdict: postgresVerdict,
     isCausalTimeout: () => false, // the primary waits for nobody
     leavesConnectionSound,
     limits,
