@@ -50,17 +50,21 @@ function known(before: unknown, now: unknown): unknown {
 }
 
 /** All that its pages and the API show of an account. */
-async function everythingOf(client: Client, token: string | undefined): Promise<unknown> {
+async function everythingOf(client: Client, token: string | undefined) {
   const list = await client.items()
   if (token === undefined) return { list }
   const read = async (path: string) => {
     const reply = await callApi(client, token, 'GET', path)
     assert.equal(reply.status, 200, `${path}: ${reply.text}`)
-    return reply.json()
+    return reply
   }
-  const { lists } = (await read('/lists')) as { lists: { id: string }[] }
+  const readJson = async (path: string) => (await read(path)).json()
+  const { lists } = (await readJson('/lists')) as { lists: { id: string }[] }
   const paths = lists.flatMap(({ id }) => ['items', 'changes?since=0', 'shops'].map(what => `/lists/${id}/${what}`))
-  return { list, lists, each: await Promise.all(['/account', '/shops', ...paths].map(read)) }
+  const each = await Promise.all(['/account', '/shops', ...paths].map(readJson))
+  const picturePaths = JSON.stringify(each).match(/\/lists\/[^"]+\/pictures\/[^"]+/g) ?? []
+  const pictures = await Promise.all(picturePaths.map(async path => (await read(path)).body.toString('base64')))
+  return { list, lists, each, pictures }
 }
 
 const callApi = (
@@ -202,6 +206,7 @@ for (const { commit, hasApi } of releases) {
         return [await everythingOf(ana.client, ana.token), await everythingOf(rui.client, rui.token)]
       }
       const before = await readAll(site)
+      if (hasApi) assert.ok(before[0]?.pictures?.length)
       const backup = await restoredBackup(t, database, hasApi ? old : cliFile)
 
       const writing = startWriting(t, site, writer.client, writer.token)
@@ -238,7 +243,7 @@ for (const { commit, hasApi } of releases) {
       }
 
       await run(['migrate'], cliFile, backup)
-      // As if put back a while later: the old servers, which took their marks along, are no longer looked for in the folder.
+      // As if the backup were over 75 s old: until then a server expects the old servers' marks in FILES_DIR.
       await backup.query('delete from file_folders')
       assert.deepEqual(known(before, await readAll(await startServer(t, { ...env, ...backup.env }))), before)
     })
