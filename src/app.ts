@@ -123,11 +123,11 @@ export async function buildApp({
     genReqId: requestIdOf(config.trustProxy),
     bodyLimit: MAX_BODY_BYTES,
     schemaController: lazySerializers,
-    // A machine on which all servers start at once, as after a power cut, is slow: that is no reason to end.
+    // No limit: after a power cut everything on a machine starts at once, and a slow start is no reason to exit.
     pluginTimeout: 0,
     requestTimeout: requestMs,
     connectionTimeout: readMs,
-    // Node looks each half minute by itself, and so lets clients take that much longer.
+    // By default Node checks these timeouts every 30 s, which would give slow clients that much longer.
     http: {
       headersTimeout: headersMs,
       connectionsCheckingInterval: Math.min(1000, headersMs, requestMs),
@@ -215,14 +215,14 @@ export async function buildApp({
   await app.register(async site => {
     // No compressed requests: no browser sends a form so, and a bomb could be one.
     await site.register(compress, { threshold: 1024, encodings: ['br', 'gzip'], globalDecompression: false })
-    // It sets ours and reads the session library's; our own code reads the rest, as it sees every value of a name.
+    // Sets our cookies and reads the session's. Our own code reads the others, because it needs every value of a repeated name.
     await site.register(cookie)
     forms(site)
     flashes(site, { config })
     knownBrowsers(site, { config })
     await views(site, { config, lifecycle, assetNames })
     errorPages(site, { flood })
-    // Before anything is read: on another schema even a session may not be what it seems.
+    // Comes before the session is read: on a schema that this release does not know, even that row may be misread.
     site.addHook('onRequest', (request, _reply, done) => {
       if (!lifecycle.isSchemaFit) {
         request.outage = databaseUnavailable(new Error('this release cannot serve on the schema'))

@@ -8,8 +8,8 @@ import { ConfigError, Refusal } from './errors.ts'
 // Each command loads what it needs: containers run `healthcheck` every few seconds.
 const commands = () => import('./commands.ts')
 
-// A reader that has gone (`| head`, `| grep -q`) or a full disk: what was begun is finished, a migration above all. Without
-// these Node would end here with a stack. Who wanted the output is told where it is lost, but for a reader who left.
+// A closed pipe (`| head`) or a full disk must not interrupt a command, least of all a migration. Without these listeners Node would
+// exit with a stack trace. Lost output is reported, unless the reader closed the pipe.
 let isOutputLost = false
 process.stdout.on('error', (error: NodeJS.ErrnoException) => {
   if (error.code === 'EPIPE' || isOutputLost) return
@@ -22,7 +22,7 @@ process.stderr.on('error', () => {})
 const program = new Command('carrinho')
   .description('A shopping list that stays correct while the cluster under it falls apart')
   .showHelpAfterError()
-  // Wrong input is 2, whoever finds it; by itself the library says 1, which here means refused.
+  // Wrong usage exits with 2. Commander's default is 1, which here means that the command failed.
   .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? 0 : 2))
 
 program
@@ -94,7 +94,7 @@ program
   .description('what DB_HOST reaches; exit 1 if unusable')
   .action(async () => (await commands()).showStatus())
 
-/** From standard input its first line; from a terminal without showing it. */
+/** Reads the first line of standard input, or asks twice on the terminal without echo. */
 async function readPassword(fromStdin = false): Promise<string> {
   if (fromStdin) return (await text(process.stdin)).split(/\r?\n/, 1)[0] ?? ''
   if (!process.stdin.isTTY) throw new Refusal('there is no terminal to ask for the password: use --password-stdin', 2)
@@ -112,7 +112,7 @@ function askHidden(question: string): Promise<string> {
       resolve(typed)
     })
   })
-  // What readline echoes from here on is what is typed.
+  // The question is printed by now, so this only stops the echo of the password.
   Object.assign(lines, { _writeToOutput: () => {} })
   return answer.finally(() => lines.close())
 }

@@ -52,7 +52,7 @@ export const migrateSchema = () =>
 
 const DUMPS = { mysql: 'mariadb-dump --single-transaction', postgres: 'pg_dump --format=custom' }
 
-/** Does not bring the schema up to date first: whoever is about to do that wants it as it is. */
+/** Does not migrate first: a backup made before an upgrade has to keep the old schema. */
 export async function backUpDatabase(target: string): Promise<void> {
   const { database } = readDatabaseConfig()
   if (database.engine !== 'sqlite') {
@@ -121,7 +121,7 @@ export const showStatus = () =>
     print(`node: ${info.node}`)
     print(`role: ${info.role}`)
     print(`cluster size: ${info.clusterSize}`)
-    // An account that may not see who waits for whom can use the database all the same.
+    // A database user who may not see replication waits still gets the rest of the status.
     const slow = await store.dialect.findSlowNodes().catch(() => [])
     if (slow.length > 0) print(`all writes wait for a slow node: ${slow.join(', ')} (see docs/operating.md)`)
     const { obstacles } = await inspect(store.dialect)
@@ -151,7 +151,7 @@ export const showStatus = () =>
     }
   })
 
-/** Those that were seen of late, by name; none where a schema is so old that it has no place for them. */
+/** The servers with a recent heartbeat, sorted by name; none where the schema has no such table yet. */
 const findServers = async (store: Store, now: number) => {
   const servers = await store.servers.seenSince(store.begin(), now - liveMs(store.dialect.engine)).catch(error => {
     if (isMissing('table', error)) return []

@@ -29,9 +29,9 @@ export class AppError extends Error {
   readonly page: ErrorPage
   /** Whole seconds after which trying again makes sense. */
   readonly retryAfterSeconds: number | undefined
-  /** Of the answer, besides those that every answer has. */
+  /** Extra headers of the response. */
   readonly headers: Readonly<Record<string, string>>
-  /** What its page names. */
+  /** Values for the placeholders in its page's text. */
   readonly params: Params
 
   constructor(
@@ -72,8 +72,8 @@ export const databaseReadOnly = (cause?: unknown) =>
   new AppError('database_read_only', 503, 'readOnly', { cause, retryAfterSeconds: 5 })
 
 /**
- * This server has no database, and another one of the site has: the request belongs there. A balancer that may repeat it does
- * so; 504, as each 503 would be repeated otherwise, also those of an outage that is everybody's.
+ * This server has lost the database and a sibling has not, so the balancer should repeat the request there. The status is 504 because a
+ * balancer that repeated every 503 would also do so when all servers have lost the database.
  */
 export const databaseElsewhere = (server: string) =>
   new AppError('database_elsewhere', 504, 'unavailable', {
@@ -103,9 +103,9 @@ export const unsupportedMedia = () => new AppError('unsupported_media_type', 415
 /** What was sent is text in another encoding, or none at all. */
 export const notUtf8 = () => new AppError('not_utf8', 400, 'notUtf8')
 export const notFound = () => new AppError('not_found', 404, 'notFound')
-/** Deleted meanwhile, perhaps: said in the same words of what never was, and of what is another's. */
+/** The same answer for a list that was deleted, never existed, or is somebody else's. */
 export const listGone = () => new AppError('not_found', 404, 'listGone')
-/** On somebody else's list, by who may only read it, or is not its owner: `owner` can change that. */
+/** A member's role does not allow this. The page names the list's `owner`, who can change that. */
 export const notAllowed = (owner: string) => new AppError('not_allowed', 403, 'notAllowed', { params: { owner } })
 /** The same to a guest, who is told nobody's name. */
 export const linkReads = () => new AppError('not_allowed', 403, 'linkReads')

@@ -30,7 +30,7 @@ export const typed = (form: RawForm, name: string): string => {
   return typeof value === 'string' || typeof value === 'number' ? String(value) : ''
 }
 
-/** What a property of a schema says beside what JSON Schema knows. */
+/** What a property carries besides the keywords of JSON Schema. */
 interface Notes {
   label: MessageKey
   /** Its name in forms, where that is not the property's. */
@@ -39,7 +39,7 @@ interface Notes {
   json?: string
 }
 
-/** A schema with what is said of it, which TypeBox's own types would forget. */
+/** Adds the notes to a schema and keeps them in its type, which TypeBox's own options would not. */
 const noted = <S extends TSchema, N extends Notes>(schema: S, notes: N): S & N => Object.assign(schema, notes)
 
 /** One line that has to be filled in. */
@@ -54,14 +54,14 @@ export const optionalLine = (notes: Notes & { maxLength?: number }) =>
 export const lines = (notes: Notes & { maxLength: number }) =>
   noted(Type.String({ pattern: `^(?:[^${CONTROL}]|\\n)*$`, default: '' }), { multiline: true, ...notes })
 
-/** A whole number; `wrong` is said of any other, with `min` and `max`. */
+/** A whole number. `wrong` is the message for any other value, and gets `min` and `max`. */
 export const whole = (notes: Notes & { minimum: number; maximum: number; wrong: MessageKey }) =>
   noted(Type.Integer(), notes)
 
 /** Text with rules of its own, which the schema's owner checks. */
 export const ownText = (notes: Notes & { maxLength?: number; multiline?: boolean }) => noted(Type.String(), notes)
 
-/** The same of a whole number. */
+/** A whole number with rules of its own, which the schema's owner checks. */
 export const ownWhole = (notes: Notes) => noted(Type.Integer(), notes)
 
 /** Text with rules of its own that is never shown again. */
@@ -74,7 +74,7 @@ export interface FormField {
   label: MessageKey
   isSecret: boolean
   hasLines: boolean
-  /** Markup: what the browser should know of its limits. */
+  /** Its limits as HTML attributes, as in `required maxlength="140"`. */
   limits: string
   min: number | null
 }
@@ -83,18 +83,18 @@ export interface FormField {
 export interface AnyForm {
   /** By the names of the properties, in the schema's order. */
   readonly fields: Readonly<Record<string, FormField>>
-  /** Names of what a page fills in by itself. */
+  /** The names of its hidden inputs. */
   readonly hidden: readonly string[]
-  /** Those that may be sent any number of times, as boxes to tick are. */
+  /** The names that may be sent any number of times, as checkboxes are. */
   readonly repeated?: readonly string[]
-  /** What else of it, where the session had ended, goes along to the login and is asked for after it. */
+  /** For a form sent after its session ended: what to keep through the login, besides its fields. */
   readonly afterLogin?: (raw: RawForm) => AfterLogin
 }
 
 export interface AfterLogin {
-  /** What is on the page beside its fields, and is shown there again. */
+  /** Further inputs to fill in again after the login. */
   typed?: readonly { name: string; value: string }[]
-  /** What is asked for, by a page below that of the form. */
+  /** The page, below the form's own, that asks whether to save the ticks that were sent. */
   ticks?: { path: string; query: Record<string, string> } | undefined
 }
 
@@ -103,13 +103,13 @@ export interface Form<P extends TProperties> extends AnyForm {
   /** Its fields as they were typed, by their names. */
   typed(raw: RawForm): Record<string, string>
   check(raw: RawForm): Checked<Static<TObject<P>>>
-  /** Of every property: another value of any is another digest. */
+  /** A hash of all values, which tells a repeated request from a different one under the same key. */
   digest(value: Static<TObject<P>>): string
   /** The same values under the names that the older JSON has for them. */
   toJson(value: Static<TObject<P>>): Record<string, unknown>
 }
 
-/** As much of a property's schema as is read here. */
+/** The part of a property's schema that this file reads. */
 interface Property extends Notes {
   type: 'string' | 'integer'
   default?: unknown
@@ -122,7 +122,7 @@ interface Property extends Notes {
   wrong?: MessageKey
 }
 
-/** A schema that says what its field is called, which `line` and its like make. */
+/** A schema with notes, as `line`, `whole` and the other functions above make it. */
 export type Described = TSchema & Property
 
 type Check = (raw: unknown, form: RawForm) => Field<unknown>
@@ -135,7 +135,7 @@ interface FormOptions<V> {
   own?: { [K in keyof V]?: (raw: unknown, form: RawForm) => Field<V[K]> }
 }
 
-/** Everything that follows from a schema: what a form's fields are called, may hold and say when they do not. */
+/** Derives a form from a schema: the fields' names, limits and error messages. */
 export function formOf<P extends Record<string, Described>>(
   schema: TObject<P>,
   { hidden = [], own = {} }: FormOptions<Static<TObject<P>>> = {}
@@ -186,7 +186,7 @@ function fieldOf(name: string, property: Property): FormField {
   const { label, minimum, maximum, minLength, maxLength } = property
   const limits = property.default === undefined ? ['required'] : []
   if (maximum !== undefined) limits.push(`data-max="${maximum}"`)
-  // A password that was cut off while pasting would be another one.
+  // No maxlength on passwords: the browser would silently cut a pasted one.
   if (maxLength !== undefined && !property.secret) limits.push(`maxlength="${maxLength}"`)
   return {
     name,

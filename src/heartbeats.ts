@@ -1,5 +1,5 @@
 const EVERY_MS = 3000
-/** A file is no cluster, and a computer's disk shall be allowed to sleep. */
+/** Rarer on the embedded database, so that an idle computer's disk can sleep. */
 const EMBEDDED_EVERY_MS = 60_000
 /** Missing so many heartbeats, a server is not counted on any more. */
 const MISSED = 5
@@ -11,7 +11,7 @@ export const heartbeatMs = (engine: string): number => (engine === 'sqlite' ? EM
 export const liveMs = (engine: string): number => MISSED * heartbeatMs(engine)
 
 /**
- * How long after its last heartbeat a server is still asked whether it has a database. Longer than it counts as serving: one that was
- * itself without a database for a while has sent none, and may be the only one that has it when others lose it.
+ * How long after its last heartbeat a server is still asked whether it reaches the database. Longer than `liveMs`: a server that was
+ * cut off could write no heartbeat, and may be the first to have the database back.
  */
 export const ASKED_MS = 10 * 60_000

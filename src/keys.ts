@@ -10,5 +10,5 @@ export function digest(...parts: (string | number)[]): string {
   return hash('sha256', text, 'base64url')
 }
 
-/** A new key of 22 characters, unguessable and for practical purposes unique. Node has the numbers for these ready, by the hundred. */
+/** A random key of 22 characters. It is made from a UUID because Node buffers the randomness for those. */
 export const newKey = (): string => Buffer.from(randomUUID().replaceAll('-', ''), 'hex').toString('base64url')

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto'
 import { release } from './release.ts'
 import type { SchemaVersion } from './store/schema-window.ts'
 
-/** A database without room is not called well before this: on a full disk some writes find room, and the next does not. */
+/** Storage counts as full for at least this long, because a full disk still takes a small write now and then. */
 const FULL_AT_LEAST_MS = 3000
 
 /** How long a request waits for a database that has been silent for longer than a request may wait. */
@@ -16,8 +16,8 @@ interface Readiness {
 }
 
 /**
- * What this server knows of its database: `heard` of a moment ago; silent, and `unclear` whether to the other servers, too;
- * silent to all that could be asked (`lost`); or there for another server, and not for this one (`elsewhere`).
+ * `heard`: the database answered a moment ago. `unclear`: it is silent, and the peers have not said yet whether they reach it. `lost`:
+ * no peer reaches it either. `elsewhere`: a peer reaches it and this server does not.
  */
 type DatabaseOutlook = 'heard' | 'unclear' | 'lost' | 'elsewhere'
 
@@ -25,9 +25,9 @@ type DatabaseOutlook = 'heard' | 'unclear' | 'lost' | 'elsewhere'
 export class Lifecycle {
   readonly serverName: string
   readonly version = release
-  /** Of this process: two servers may have one name. */
+  /** Identifies this process, as two servers may have the same name. */
   readonly instance = randomBytes(16).toString('base64url')
-  /** How many other servers could be asked for their database, when it last told of them. */
+  /** How many other servers can be asked whether they reach the database, as of the last heartbeat. */
   peers = 0
   readonly #readyGraceMs: number
   #phase: 'starting' | 'serving' | 'draining' = 'starting'
@@ -40,7 +40,10 @@ export class Lifecycle {
   #writer: string | undefined
   #outlook: DatabaseOutlook = 'heard'
   #elsewhere: string | undefined
-  /** No server had it, and it has not answered here since. A pgpool that takes a connection is heard, and may have no database. */
+  /**
+   * True from when all servers lost the database until it answers a query here. A connection is not enough: pgpool accepts one without
+   * a database.
+   */
   #wasLost = false
   readonly #onElsewhere: ((server: string, wasLost: boolean) => void)[] = []
   #address = ''
@@ -78,7 +81,7 @@ export class Lifecycle {
     this.#failure = failure
   }
 
-  /** True while it is to be found out whether the database has room again. */
+  /** True from a write that found no room until a trial write succeeds. */
   get isStorageFull(): boolean {
     return this.#full !== undefined
   }
@@ -93,7 +96,7 @@ export class Lifecycle {
     if (this.#full && performance.now() - this.#full.lastAt >= FULL_AT_LEAST_MS) this.#full = undefined
   }
 
-  /** True while it is to be found out whether the database takes writes again. */
+  /** True from a write that no node took until a trial write succeeds. */
   get isReadOnly(): boolean {
     return this.#readOnly !== undefined
   }
@@ -125,12 +128,12 @@ export class Lifecycle {
     return this.#elsewhere
   }
 
-  /** Where balancers reach this server, and so its peers; empty while none has come. */
+  /** The address at which balancers and peers reach this server; empty until a balancer has connected. */
   get address(): string {
     return this.#address
   }
 
-  /** A trusted balancer came on this connection. */
+  /** Learns this server's address from a connection of a trusted balancer. */
   reachedAt({ localAddress, localPort }: { localAddress?: string | undefined; localPort?: number | undefined }): void {
     if (this.#address !== '' || localAddress === undefined || localPort === undefined) return
     const address = localAddress.replace(/^::ffff:/, '')
@@ -138,8 +141,8 @@ export class Lifecycle {
   }
 
   /**
-   * Calls back each time that the database turns out to be another server's only. `wasLost`: it was lost to all before, so that the
-   * other one has it back first, and this one soon.
+   * Calls back whenever a peer turns out to reach the database while this server does not. `wasLost`: all had lost it before, so the
+   * peer is only the first to have it back.
    */
   onElsewhere(listener: (server: string, wasLost: boolean) => void): void {
     this.#onElsewhere.push(listener)
@@ -173,7 +176,7 @@ export class Lifecycle {
     return silentMs > limitMs ? Math.min(limitMs, DOWN_REQUEST_MS) : limitMs
   }
 
-  /** How long a request looks for a node that takes writes: little once there has been none for as long as it may wait. */
+  /** How long a request looks for a node that takes writes: briefly, once there has been none for longer than `limitMs`. */
   writableWithinMs(limitMs: number): number {
     const isLong = this.#readOnly !== undefined && performance.now() - this.#readOnly.sinceAt > limitMs
     return isLong ? Math.min(limitMs, DOWN_REQUEST_MS) : limitMs
@@ -200,7 +203,7 @@ export class Lifecycle {
     }
     if (this.#readOnly) {
       const reason = `the database takes no writes, only reading works: ${this.#readOnly.cause}`
-      // Where that is so for all, to be unready would take reading away, too.
+      // If no server can write, all stay ready, so that people can still read.
       if (this.#writer === undefined) return { ready: true, status: 'ready', reasons: [reason] }
       return { ready: false, status: 'unavailable', reasons: [`${reason}; ${this.#writer} can write`] }
     }

@@ -10,7 +10,7 @@ export const cleanEmail = (email: string): string => email.replace(INVISIBLE, ''
 /** What an account is found by, byte for byte: the e-mail without the differences that people do not mean. */
 export const emailKey = (email: string): string => cleanEmail(email).toLowerCase().normalize('NFC')
 
-/** What releases before took for the key. An account may still have such a one, where another has the better. */
+/** The key as earlier releases made it. An account keeps it where another account already has its `emailKey`. */
 export const formerEmailKey = (email: string): string => email.trim().toLowerCase()
 
 export const fitsKey = (key: string): boolean => key !== '' && (key.length <= MAX_EMAIL || [...key].length <= MAX_EMAIL)

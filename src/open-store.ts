@@ -50,7 +50,7 @@ export type Store = ReturnType<typeof storeOn>
 export const openStore = async (config: Config, events: StoreEvents): Promise<Store> =>
   storeOn(await openDialect(config, events), config, events)
 
-/** Every table's queries, and the beginning of all work on them. */
+/** The queries of every table, and `begin`, which starts a session to run them in. */
 export function storeOn(dialect: Dialect, { limits }: Pick<Config, 'limits'>, events: StoreEvents) {
   const sessions = sessionStore()
 

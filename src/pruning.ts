@@ -14,15 +14,15 @@ const PAUSE_MS = 100
 /** How long a change is remembered, and with it its key: longer than any browser's tab is likely to stay open on one form. */
 const KEEP_CHANGES_MS = 365 * 24 * 60 * 60_000
 
-/** A server that says nothing for so long has ended; one that ends in order takes its row along. */
+/** For the rows of killed servers. One that stops in order deletes its own. */
 const KEEP_SERVERS_MS = 60 * 60_000
 
-/** How long a link that is past its time is told from one that never was. */
+/** How long an expired link is answered as expired rather than as unknown. */
 const KEEP_LINKS_MS = 30 * 24 * 60 * 60_000
-/** A mail that nobody has tried to send for so long is of a site that sends none any more. */
+/** A mail is overdue for this long only where the site has stopped sending mail. */
 const KEEP_MAILS_MS = 2 * 24 * 60 * 60_000
 
-/** What is past its time, and since when, in milliseconds since 1970. */
+/** For each table the time before which its rows are deleted, in milliseconds since 1970. */
 export const overdue = (now: number): Record<Prunable, number> => ({
   sessions: now,
   changes: now - KEEP_CHANGES_MS,

@@ -21,12 +21,9 @@ import { migrate } from './store/migrate.ts'
 /** Requests in flight get this long after the listener closed. Then the process ends whatever they do. */
 const FINISH_MS = 30_000
 const POOL_CLOSE_MS = 2000
-/**
- * Within this a second signal is the first one again: a terminal, and systemd, tell every process of a service, and npm
- * hands on what it was told.
- */
+/** A second signal within this time is ignored: a terminal and systemd signal every process of a service, and npm forwards its own. */
 const SAME_SIGNAL_MS = 1000
-/** What could not be logged, because a disk is full, is kept up to this many bytes, and then no more is. */
+/** While the log cannot be written, this many bytes are buffered. Further lines are dropped. */
 const MAX_UNWRITTEN_LOG = 1 << 20
 
 interface Site {
@@ -120,7 +117,7 @@ export async function openSite(config: Config, logStream: DestinationStream): Pr
     stopMonitor()
     stopPruning()
     await Promise.all([app.close(), stopMailing?.()])
-    // Until here it served: whoever takes something away from the schema must see it.
+    // Only after the last request: `migrate` must see this server for as long as it uses the schema.
     await peers.stop()
     await folderWatch?.stop()
     files.close()
@@ -135,9 +132,9 @@ export async function openSite(config: Config, logStream: DestinationStream): Pr
  * @throws ConfigError when it cannot start with this configuration
  */
 export async function serve(config: Config): Promise<void> {
-  // A line is written when it is logged: pino's own default leaves it to the threads that password hashes need.
+  // Synchronous, because asynchronous writes would compete with password hashes for the thread pool.
   const stream = pino.destination({ dest: 1, sync: true, maxLength: MAX_UNWRITTEN_LOG })
-  // A terminal that was closed, a full disk: nobody can be told, and people are still to be served.
+  // Keeps serving when the log cannot be written, as on a closed terminal or a full disk.
   stream.on('error', () => {})
   const { app, lifecycle, close } = await openSite(config, stream)
 
@@ -194,7 +191,7 @@ interface Described {
   stack: string
 }
 
-/** What a driver hangs on its errors beyond this (statements, their values, rows) does not belong in a log. */
+/** Keeps out of the log what drivers attach to their errors: statements, values and rows. */
 function describeError(error: Error): Described {
   const { name, message, stack = '', cause } = error
   const code = 'code' in error ? error.code : undefined

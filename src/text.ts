@@ -1,17 +1,17 @@
-/** What is known of any text. For web servers and browsers alike, the oldest included. */
+/** Measuring, cleaning and comparing text. It also runs in browsers, the oldest supported ones included. */
 
 export const MAX_TEXT = 140
 
 /** Characters are counted as people see them in a form: code points, as the databases do. */
 export const lengthOf = (text: string): number => [...text].length
-/** Counts only where that can matter: a text has no more code points than it has units. */
+/** Counts code points only where the cheaper count of UTF-16 units is over the limit. */
 export const isLonger = (text: string, max: number): boolean => text.length > max && lengthOf(text) > max
 
-/** Characters that may come along with a text, around it and unseen. */
+/** Allowance for spaces and invisible characters, which are removed before a text is measured. */
 const MOST_ALONG = 1000
 /**
- * So long that it is refused unread: patterns take longer than its length says, and normalizing does, too. A character has two
- * units at most.
+ * Whether a text is too long to be worth cleaning: patterns and normalization may take more than linear time. A character has at most
+ * two UTF-16 units.
  */
 export const isFarLonger = (text: string, max: number): boolean => text.length > 2 * max + MOST_ALONG
 
@@ -24,10 +24,7 @@ const hasControlIn = new RegExp(`[${CONTROL}]`, 'u')
 export const hasControl = (text: string): boolean => hasControlIn.test(text)
 
 const directions = /[\u202a-\u202e\u2066-\u2069]/g
-/**
- * Without the characters that turn the direction of all text after them. No name needs them: each is shown on its own, by
- * its own letters.
- */
+/** Removes the bidirectional controls. No name needs them, as each is shown isolated, in the direction of its own letters. */
 const withoutTurns = (text: string): string => text.replace(directions, '')
 
 /** Of no width, and part of no word: they say where a line may break. */
@@ -35,21 +32,21 @@ const widthless = /[\u200b\u2060-\u2064\ufeff]/g
 const MARKS = String.raw`\u00ad\u061c\u180e\u200c-\u200f`
 const marksBefore = new RegExp(`(^|\\s)[${MARKS}]+`, 'g')
 const someMarks = new RegExp(`(\\p{M}?)([${MARKS}]+)`, 'gu')
-/** What joins letters is part of the last one where that has a sign below or above: words of Malayalam and Sinhala end so. */
+/** Removes invisible marks at the end of a word. A joiner after a combining mark stays: words of Malayalam and Sinhala end so. */
 const withoutMarksAfter = (text: string): string =>
   text.replace(someMarks, (found: string, sign: string, [first = '']: string, at: number) => {
     if (/\S/.test(text.charAt(at + found.length))) return found
     return sign !== '' && sign !== '\ufe0f' && /[\u200c\u200d]/.test(first) ? sign + first : sign
   })
 /**
- * Without what comes along unseen when something is pasted: characters that turn directions or have no width, and beside
- * spaces and at the ends the marks that letters need elsewhere, such as U+200D and U+200F.
+ * Removes invisible characters that come with pasted text: bidirectional controls and zero widths everywhere, and marks such as U+200D
+ * and U+200F only at the edges of words, because some scripts need them inside.
  */
 export const withoutUnseen = (text: string): string =>
   isPlain.test(text) ? text : withoutMarksAfter(withoutTurns(text).replace(widthless, '').replace(marksBefore, '$1'))
 const isPlain = /^[\n -~\u00c0-\u017f]*$/
 
-/** Older rows may have such characters: of a name with those that are not ours, none stays. */
+/** Removes all bidirectional controls, which older rows may hold, unless they are only the pairs that `isolated` adds. */
 const balanced = (text: string): string => {
   let depth = 0
   for (const [mark] of text.matchAll(/[\u2068\u2069]/g)) {
@@ -60,16 +57,16 @@ const balanced = (text: string): string => {
 }
 
 const rightToLeft = /[\u0590-\u08ff\u200f\ufb1d-\ufdff\ufe70-\ufefc\u{10800}-\u{10fff}\u{1e800}-\u{1efff}]/u
-/** For a sentence in which it stands: text from right to left leaves the order of what is around it alone. */
+/** Wraps right-to-left text in isolates, so that it does not reorder the sentence around it. */
 export const isolated = (text: string): string =>
   rightToLeft.test(text) || text.search(directions) >= 0 ? `\u2068${balanced(text)}\u2069` : text
 
 /**
- * What makes two names one to people: without accents, capitals and invisible characters, spaces as one, and one sign for
- * those that look alike. Marks of other scripts, which make other words, stay. Folded once more it stays the same.
+ * The form in which names are compared: without accents, capitals and invisible characters, with single spaces, and one sign for those
+ * that look alike. Marks of other scripts stay, as they make different words. Folding twice changes nothing more.
  */
 export function fold(text: string): string {
-  // Most words; a long list is folded by the thousand, and normalizing costs ten times as much.
+  // Most names are ASCII, and normalizing would cost ten times as much.
   const folded = isAscii.test(text) ? text.toLowerCase().replace(/`/g, "'") : foldLetters(text)
   return folded.replace(/\s+/g, ' ').trim()
 }

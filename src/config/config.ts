@@ -52,7 +52,7 @@ export interface Config {
   /** How mail is sent; undefined: the site goes without. */
   mail: Mail | undefined
   trustProxy: string[]
-  /** Whether browsers that came over TLS shall come by nothing else, and to its subdomains neither. */
+  /** Whether to send Strict-Transport-Security over TLS, and whether it covers subdomains. */
   hsts: 'on' | 'off' | 'subdomains'
   signup: 'open' | 'closed'
   /** Sign-ups from one address within an hour; after them it has to wait. */
@@ -131,7 +131,7 @@ export function readConfig(env: Env = process.env): Config {
   return config
 }
 
-/** Only what reaches the database, for commands that serve nothing: they need no SESSION_SECRET. */
+/** As `readConfig`, for commands that serve nothing and so need no SESSION_SECRET. */
 export function readDatabaseConfig(env: Env = process.env): Config {
   return readConfig({ ...env, SESSION_SECRET: env.SESSION_SECRET || 'x'.repeat(MIN_SECRET) })
 }
@@ -174,7 +174,7 @@ function readFilesDir(reader: EnvReader, { engine }: Database, dataDir: string):
   if (path === undefined) {
     return engine === 'sqlite' ? { path: join(dataDir, 'files'), isOwn: true, limitMs } : undefined
   }
-  // Where a process was started says nothing of where all servers have their folder.
+  // A relative path would depend on where each server was started.
   if (engine !== 'sqlite' && !isAbsolute(path)) {
     reader.fail(`FILES_DIR: got ${quote(path)}, expects an absolute path, of a folder that all web servers share`)
   }

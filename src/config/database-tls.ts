@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { createSecureContext } from 'node:tls'
 import type { EnvReader } from './env-reader.ts'
 
-/** PEM files; without a `caFile` the authorities count that Node knows. */
+/** Paths of PEM files. Without a `caFile`, Node's own authorities are trusted. */
 interface TlsFiles {
   caFile: string | undefined
   certFile: string | undefined
@@ -70,7 +70,7 @@ export function readTls(reader: EnvReader, params: URLSearchParams): Tls | undef
   if (mode === 'disable') return undefined
   return {
     isOptional: mode === 'prefer',
-    // As libpq has it: who names an authority wants no other one.
+    // As in libpq, naming an authority turns verification on.
     verify: mode.startsWith('verify') || files.caFile !== undefined,
     verifyHost: mode === 'verify-full',
     ...files
@@ -102,9 +102,9 @@ function checkFiles(reader: EnvReader, files: TlsFiles, areUsed: boolean): void 
 export function readTlsFiles({ caFile, certFile, keyFile }: TlsFiles) {
   const read = (file: string | undefined) => (file === undefined ? undefined : readFileSync(file))
   const files = { ca: read(caFile), cert: read(certFile), key: read(keyFile) }
-  // A driver would find out in a listener of its socket, where an error ends the process.
+  // Fails here rather than in a driver's socket listener, where the error would end the process.
   createSecureContext(files)
-  // Of an authority without a certificate in it Node says nothing, and trusts nobody. As text, or one in DER would pass, too.
+  // Node silently accepts a CA file without a certificate, and then trusts nobody. Passed as text, so that DER is refused too.
   if (files.ca) new X509Certificate(files.ca.toString())
   return files
 }

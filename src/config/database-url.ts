@@ -54,7 +54,7 @@ function readDatabaseUrl(reader: EnvReader, raw: string): ServerDatabase {
     reader.fail(`DB_HOST: ${got}, expects mysql, mariadb, postgres or postgresql, each also with a +driver`)
     return nowhere
   }
-  // URL takes these for its own, and would cut a password short, or leave a part of it out, without a word.
+  // URL treats these characters specially, and would silently cut or change a password that has them.
   const rest = (match[2] ?? '').replace(/[#\\\t\r\n]/g, encodeURIComponent)
   const [, authority = '', path = '', query = ''] = /^([^/?]*)(?:\/([^?]*))?(?:\?(.*))?$/s.exec(rest) ?? []
   if (`${path}${query}`.includes('@')) {
@@ -63,7 +63,7 @@ function readDatabaseUrl(reader: EnvReader, raw: string): ServerDatabase {
   }
   let url: URL
   try {
-    // A scheme of the web's own makes URL check the host.
+    // URL validates the host only for schemes that it knows, such as http.
     url = new URL(`http://${authority}`)
   } catch {
     reader.fail(`DB_HOST: is not a valid ${scheme} URL, expects ${SHAPE} (special characters in a password as %XX)`)
@@ -81,7 +81,7 @@ function readDatabaseUrl(reader: EnvReader, raw: string): ServerDatabase {
   const user = decoded(url.username, 'user')
   const password = decoded(url.password, 'password')
   const name = decoded(path, 'database name') || (reader.text('DB_NAME') ?? 'carrinho')
-  // URL leaves out the web's own default port, 80.
+  // URL drops port 80, the default of http.
   const defaultPort = authority.endsWith(':80') ? 80 : DEFAULT_PORTS[engine]
   const port = url.port === '' ? defaultPort : Number(url.port)
   if (host === '') reader.fail(`DB_HOST: names no host, expects ${SHAPE}`)

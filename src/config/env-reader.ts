@@ -27,12 +27,12 @@ export class EnvReader {
     return value === '' ? undefined : value
   }
 
-  /** As it was given, but for the line break of a file that it was kept in. */
+  /** Not trimmed, except for the final line break of a value that was read from a file. */
   password(name: string): string | undefined {
     return this.env[name]?.replace(/\r?\n$/, '')
   }
 
-  /** A folder. Where one of so odd a name is there, a server that took it for a name has made it, and data is in it. */
+  /** Refuses a path that begins with ~ or a quote, unless it exists: an earlier release may have made that folder and kept data in it. */
   path(name: string): string | undefined {
     const value = this.text(name)
     if (value !== undefined && /^["'~]/.test(value) && !existsSync(value)) {

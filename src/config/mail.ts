@@ -42,11 +42,11 @@ function readServer(reader: EnvReader, raw: string): Mail['server'] | undefined 
   }
   const [, scheme = '', rest = ''] = /^(smtps?):\/\/(.*?)\/?$/is.exec(raw) ?? []
   if (scheme === '') return fail(`begins with neither smtp:// nor smtps://, expects ${SERVER}`)
-  // URL would take what stands after these for something else, and cut a password short without a word.
+  // URL would silently cut a password at one of these characters.
   if (/[/?#\\\s]/.test(rest)) {
     return fail('has a /, ?, #, \\ or space after its scheme, expects special characters as %XX (/ is %2F, # is %23)')
   }
-  // A scheme of the web's own makes URL check the host.
+  // URL validates the host only for schemes that it knows, such as http.
   if (!URL.canParse(`http://${rest}`)) {
     return fail(`is not a valid URL, expects ${SERVER} (special characters in a password as %XX)`)
   }
@@ -61,7 +61,7 @@ function readServer(reader: EnvReader, raw: string): Mail['server'] | undefined 
   }
   if ((user === '') !== (pass === '')) return fail(`has a user without a password, or the other way, expects ${SERVER}`)
   const secure = scheme.toLowerCase() === 'smtps'
-  // URL leaves out the web's own default port.
+  // URL drops port 80, the default of http.
   const port = url.port === '' && !rest.endsWith(':80') ? (secure ? 465 : 587) : Number(url.port || 80)
   if (port === 0) return fail('got port 0, expects 1 to 65535')
   const host = url.hostname.replace(/^\[|\]$/g, '')

@@ -1,8 +1,8 @@
 import { type EnvReader, quote, quoteUrl } from './env-reader.ts'
 
-/** With whom people may sign in, beside their password here. */
+/** The OpenID Connect provider that people may sign in with. */
 export interface OpenId {
-  /** As the provider writes it: its configuration is below it. */
+  /** The provider's URL, from which its configuration is discovered. */
   issuer: string
   clientId: string
   clientSecret: string

@@ -2,10 +2,10 @@ import { FilesError, type FilesProblem } from './errors.ts'
 import type { Answer, Ask, JobName, NotTaken, Scaled } from './jobs.ts'
 import { createWorkers, type Workers } from './workers.ts'
 
-/** What writes, or looks at much, may take so many times as long as what reads. */
+/** Writing and listing may take this many times as long as reading a file. */
 const LONG = 3
 const SCALE_MS = 30_000
-/** While the folder is away, somebody tries it this often; all others are told at once. */
+/** While the folder is away, one job tries it this often. All others fail at once. */
 const TRY_AGAIN_MS = 2000
 const IDLE_MS = 30_000
 
@@ -94,10 +94,10 @@ export function openFiles(folder: FilesFolder | undefined, { changed, damaged }:
       return !folder ? 'off' : isForeign ? 'foreign' : away ? 'away' : undefined
     },
 
-    /** Makes of what somebody sent what is kept of it. Needs no folder. @throws FilesError */
+    /** Makes the picture and its thumbnail from an upload. Needs no folder. @throws FilesError */
     scale: (sent: Uint8Array): Promise<Scaled | { refused: NotTaken }> =>
       scalers.ask('scale', { sent }, SCALE_MS).catch(error => {
-        // What ends a process is no picture.
+        // An upload that crashes the worker counts as broken.
         if (error instanceof FilesError && error.code === 'EENDED') return { refused: 'broken' as const }
         throw error instanceof FilesError ? new FilesError('busy', error.code) : error
       }),
@@ -124,7 +124,7 @@ export function openFiles(folder: FilesFolder | undefined, { changed, damaged }:
       inFolder('mark', { own, others, isNew }, longMs),
     unmark: (own: string) => inFolder('unmark', { own }, readMs),
 
-    /** It turned out not to be the folder of the others, or to be that after all. */
+    /** Notes whether this folder turned out to be a different one from the other servers'. */
     foreign(is: boolean): void {
       if (is !== isForeign) changed(is ? 'foreign' : undefined, undefined)
       isForeign = is

@@ -87,8 +87,8 @@ function writeWhole(path: string, content: Uint8Array): void {
 const assertMarked = (folder: string): void => void statSync(join(folder, MARKS))
 
 /**
- * Also what is there already is written anew: so it is whole, and fresh to whoever sweeps. Two that write the same leave one
- * file.
+ * Stores files and returns their hashes. An existing file is written again, which repairs it and keeps the sweep from taking it for
+ * old.
  */
 export function keep(folder: string, contents: readonly Uint8Array[], make: boolean): string[] {
   if (make) makeFolder(folder)
@@ -118,7 +118,7 @@ export function read(folder: string, hash: string, isShared: boolean): Uint8Arra
   return content
 }
 
-/** One of the 256 parts, so that no look at the folder takes long. */
+/** The hashes of old files in one of the 256 subfolders, so that no call takes long. Deletes old drafts on the way. */
 export function old(folder: string, part: number, olderThanMs: number, limit: number): string[] {
   const hashes = new Set<string>()
   const at = join(folder, part.toString(16).padStart(2, '0'))
@@ -137,8 +137,8 @@ export function old(folder: string, part: number, olderThanMs: number, limit: nu
 }
 
 /**
- * The first half of a sweep: out of the way, where it can be put back from. Whoever writes the same meanwhile puts a fresh
- * file there, before this or after it: the fresh one stays.
+ * The first half of a sweep: renames old files so that they can still be put back, and returns their hashes. A file that somebody
+ * writes again meanwhile stays.
  */
 export function setAside(folder: string, hashes: readonly string[], olderThanMs: number): string[] {
   return hashes.filter(hash => {
@@ -147,7 +147,7 @@ export function setAside(folder: string, hashes: readonly string[], olderThanMs:
       renameSync(path, path + ASIDE)
       return true
     })
-    // Nothing to move: somebody else did, and died.
+    // The file may be aside already, left by a server that died while sweeping.
     const stats = unlessMissing(() => statSync(path + ASIDE))
     if (!stats) return false
     if (moved && Date.now() - stats.mtimeMs < olderThanMs) {
@@ -173,12 +173,12 @@ const markOf = (folder: string, id: string): string => {
   return join(folder, MARKS, id)
 }
 
-/** Which of the others' marks are not here. `isNew`: nobody has used this folder yet, as far as this server knows. */
+/** Leaves this server's mark, and returns those of `others` that are missing. `isNew`: the folder of marks may have to be made. */
 export function mark(folder: string, own: string, others: readonly string[], isNew: boolean): string[] {
   if (isNew) makeFolder(join(folder, MARKS))
   else assertMarked(folder)
   const path = markOf(folder, own)
-  // Fresh each time: those of long ago are forgotten.
+  // Touched each time, as old marks are deleted below.
   if (unlessMissing(() => statSync(path))) utimesSync(path, new Date(), new Date())
   else writeWhole(path, new Uint8Array())
   for (const name of readdirSync(join(folder, MARKS))) {

@@ -1,10 +1,10 @@
 /** What a worker is asked to do, and what it answers. Both processes read this; it holds no code. */
 
-/** Why what was sent is no picture that is taken. */
+/** Why an upload is refused. */
 export type NotTaken = 'empty' | 'kind' | 'heic' | 'broken' | 'pixels'
 
 export interface Scaled {
-  /** Both are JPEG, upright, and say nothing of where and when. */
+  /** Both are upright JPEGs without metadata. */
   picture: Uint8Array
   small: Uint8Array
   width: number
@@ -14,7 +14,7 @@ export interface Scaled {
 }
 
 interface Jobs {
-  /** Makes what is kept of a picture that somebody sent. */
+  /** Makes the picture and its thumbnail from an upload. */
   scale: { ask: { sent: Uint8Array }; answer: Scaled | { refused: NotTaken } }
   /** Keeps files under the hashes of what is in them; on the disk when it answers. */
   keep: { ask: { folder: string; contents: Uint8Array[]; make: boolean }; answer: string[] }
@@ -22,13 +22,13 @@ interface Jobs {
   read: { ask: { folder: string; hash: string; isShared: boolean }; answer: Uint8Array | undefined }
   /** Hashes of files that nobody touched for `olderThanMs`, at most `limit` of one of the folder's 256 parts. */
   old: { ask: { folder: string; part: number; olderThanMs: number; limit: number }; answer: string[] }
-  /** Puts files out of the way that nobody touched for so long. Those that it did. */
+  /** Renames the files that nobody touched for so long, and answers with their hashes. */
   setAside: { ask: { folder: string; hashes: string[]; olderThanMs: number }; answer: string[] }
-  /** Takes those away for good, but for those that are to be put back. */
+  /** Deletes the files `hashes` that were set aside, and restores `putBack`. */
   takeAway: { ask: { folder: string; hashes: string[]; putBack: string[] }; answer: undefined }
   /** Leaves this server's mark, tells which of the others' it does not find, and forgets those of long ago. */
   mark: { ask: { folder: string; own: string; others: string[]; isNew: boolean }; answer: string[] }
-  /** Takes the mark along. */
+  /** Removes this server's mark. */
   unmark: { ask: { folder: string; own: string }; answer: undefined }
 }
 
@@ -42,7 +42,7 @@ export interface Order {
   ask: unknown
 }
 
-/** A worker first says that it has begun: until then it was being started, or waited for a processor. */
+/** A worker first reports that it has begun, so that its start does not count against the job's deadline. */
 export type Report =
   | { id: number; begun: true }
   | { id: number; answer: unknown }

@@ -2,12 +2,12 @@ import sharp from 'sharp'
 import { hashOf } from './folder.ts'
 import type { NotTaken, Scaled } from './jobs.ts'
 
-/** What cameras of 50 megapixels take, and no bomb: one that is progressive or interlaced is whole in memory. */
+/** Enough for cameras of 50 megapixels. It bounds memory, as a progressive or interlaced picture is decoded whole. */
 const MAX_PIXELS = 8192 * 6144
 const SIDE = 1600
 const SMALL_SIDE = 240
 
-// Of all that the library can read, SVG and PDF among it, three kinds.
+// Allows only JPEG, PNG and WebP. The library could also read SVG, PDF and more.
 sharp.block({ operation: ['VipsForeignLoad'] })
 sharp.unblock({
   operation: ['VipsForeignLoadJpegBuffer', 'VipsForeignLoadPngBuffer', 'VipsForeignLoadWebpBuffer']
@@ -24,7 +24,7 @@ function kindOf(sent: Uint8Array): 'taken' | NotTaken {
   return /^.{4}ftyp(hei[cmsx]|hev[cmsx]|mif1|msf1)/s.test(head) ? 'heic' : 'kind'
 }
 
-/** Upright, at most 1,600 px on each side, and a square to show beside it; all else that a file may carry stays behind. */
+/** Makes an upright JPEG of at most 1,600 px a side, and a square thumbnail. Metadata is dropped. */
 export async function scale(sent: Uint8Array): Promise<Scaled | { refused: NotTaken }> {
   const kind = kindOf(sent)
   if (kind !== 'taken') return { refused: kind }

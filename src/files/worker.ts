@@ -1,7 +1,7 @@
 import { keep, mark, old, read, setAside, takeAway, unmark } from './folder.ts'
 import type { Answer, Ask, JobName, Order, Report } from './jobs.ts'
 
-// A process that does one job after the other for a web server. One that waits for a disk that is gone waits alone.
+// A child process that runs a web server's file jobs one at a time. If the disk hangs, only this process does.
 
 const jobs: { [J in JobName]: (ask: Ask<J>) => Answer<J> | Promise<Answer<J>> } = {
   // Loaded where a picture is sent: its library is large.
@@ -27,5 +27,5 @@ process.on('message', async ({ id, job, ask }: Order) => {
   }
 })
 
-// A terminal tells every process of its group; the server tells this one when it is done.
+// A terminal signals the whole process group. The server still needs this process while it drains, and kills it afterwards.
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => {})

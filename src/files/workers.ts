@@ -4,10 +4,10 @@ import { FilesError } from './errors.ts'
 import type { Answer, Ask, JobName, Report } from './jobs.ts'
 
 const PROGRAM = fileURLToPath(new URL(import.meta.url.endsWith('.ts') ? './worker.ts' : './worker.js', import.meta.url))
-/** That can be waiting for a disk at a time and not be ended, which a disk that is gone may prevent. */
+/** The most processes that may hang on a lost disk, where even SIGKILL does not end them. */
 const MAX_STUCK = 3
 const MAX_WAITING = 30
-/** Until a job is begun: others come before it, and a process may have to be started. */
+/** The longest wait for a job to begin: in the queue, and for a process to start. */
 const BEGIN_MS = 20_000
 
 interface WorkersOptions {
@@ -69,9 +69,9 @@ export function createWorkers({ count, idleMs }: WorkersOptions) {
         next()
       })
       child.kill('SIGKILL')
-      // Mostly it has ended in a moment; who waits for that which does not is told what all others are told.
+      // A killed process usually exits at once. In case it does not, waiting jobs are refused as new ones are.
       if (stuck.size >= MAX_STUCK) for (const job of [...waiting]) refuse(job, 'ESTUCK')
-      // Nobody waits for it, this process neither.
+      // A stuck child must not keep the server from exiting.
       child.unref()
       child.channel?.unref()
     }
@@ -88,7 +88,7 @@ export function createWorkers({ count, idleMs }: WorkersOptions) {
     next()
   }
 
-  /** It ended, or could not begin. What it was doing says nothing of the disk: it may have run out of memory. */
+  /** The worker exited or could not start. The disk need not be the cause: it may have run out of memory. */
   const end = (worker: Worker) => {
     if (!workers.delete(worker)) return
     clearTimeout(worker.idle)
@@ -99,7 +99,7 @@ export function createWorkers({ count, idleMs }: WorkersOptions) {
   const employ = (): Worker => {
     const child = fork(PROGRAM, [], {
       serialization: 'advanced',
-      // Nothing of what this process was told: no password of a database.
+      // The server's environment, with its passwords, is not passed on.
       env: { MALLOC_ARENA_MAX: '2', UV_THREADPOOL_SIZE: '2' },
       stdio: ['ignore', 'ignore', 'ignore', 'ipc']
     })
@@ -149,7 +149,7 @@ export function createWorkers({ count, idleMs }: WorkersOptions) {
   function next(): void {
     while (waiting.length > 0 && !isClosed) {
       const free = [...workers].find(worker => worker.busyWith === undefined)
-      // Each that works now may be stuck in a moment.
+      // Working processes count against MAX_STUCK, as each may become stuck.
       if (!free && workers.size >= Math.min(count, MAX_STUCK - stuck.size)) return
       const job = waiting.shift() as Job
       give(free ?? employ(), job)
@@ -171,7 +171,7 @@ export function createWorkers({ count, idleMs }: WorkersOptions) {
           limitMs,
           resolve: resolve as (answer: never) => void,
           reject,
-          // That says nothing of the disk.
+          // A job that never began is `busy`, not `away`: the disk may be fine.
           timer: setTimeout(() => {
             settle(one)
             reject(new FilesError('busy'))

@@ -34,7 +34,7 @@ export class DbSession extends Db implements QueryContext {
   #deadline: number
   /** Why nobody waits for it any more. */
   #givenUp: Error | undefined
-  /** Told when it is given up: whatever waits for the database. */
+  /** The `reject` of each call in flight, for `giveUp`. */
   readonly #waiting = new Set<(reason: Error) => void>()
 
   /** @param writableWithinMs how long a node that takes writes is looked for, where one said that it does not */
@@ -56,7 +56,7 @@ export class DbSession extends Db implements QueryContext {
     this.job = job
   }
 
-  /** Its continuation, with a deadline of its own: for what is read while somebody slow takes what was read before. */
+  /** A new session for the same request, with a deadline of its own: for the next part of a download to a slow client. */
   next(limitMs: number): DbSession {
     return new DbSession(this.#dialect, this.#events, limitMs, this.requestId, this.job, this.#writableWithinMs)
   }
@@ -65,7 +65,7 @@ export class DbSession extends Db implements QueryContext {
     return this.#deadline
   }
 
-  /** Its time begins anew: what has passed was the client's, who was still sending. */
+  /** Restarts the deadline, so that the time which the client took to send its request does not count. */
   renew(): void {
     if (!this.#givenUp) this.#deadline = performance.now() + this.#limitMs
   }
@@ -80,12 +80,12 @@ export class DbSession extends Db implements QueryContext {
     for (const fail of this.#waiting) fail(reason)
   }
 
-  /** What others did since this session's first read counts, too: its next read waits until it sees that. */
+  /** Makes the next read wait until it sees what others have committed since this session's first read. */
   lookAfresh(): void {
     this.caughtUpNode = undefined
   }
 
-  /** One statement. A SELECT is tried again until the deadline, a write once: whoever knows whether that may be repeated says so. */
+  /** Runs one statement. A SELECT is retried until the deadline; a write only within `repeatable` or `once`. */
   protected async run(sql: string, params: unknown[], isSelect: boolean): Promise<Answer> {
     const unit = () => this.#unlessGivenUp(() => this.#dialect.run(this, sql, params, isSelect))
     if (!isSelect) return unit()
@@ -127,7 +127,7 @@ export class DbSession extends Db implements QueryContext {
     )
   }
 
-  /** @see Dialect.settle. What a try of this session's own did is settled already. @throws AppError database_unavailable */
+  /** @see Dialect.settle. `repeatable` settles its own retries. @throws AppError database_unavailable */
   async settle(): Promise<void> {
     const unit = () => this.#unlessGivenUp(() => this.#dialect.settle(this))
     try {
@@ -142,7 +142,7 @@ export class DbSession extends Db implements QueryContext {
     return this.#unlessGivenUp(() => this.#dialect.ping(this, timeoutMs))
   }
 
-  /** Whether it failed as this key is there already, or, without one, any key. */
+  /** Whether the error is a violation of this unique key, or of any if none is given. */
   isDuplicate(error: unknown, key?: UniqueKey): boolean {
     return this.#dialect.verdict(error) === 'duplicate' && (key === undefined || this.#dialect.broke(error, key))
   }

@@ -9,7 +9,7 @@ interface Touched {
 
 export type Run = (sql: string, params: unknown[], isSelect: boolean) => Promise<Answer>
 
-/** What the databases do not have alike. `never`: to each query builder our tables are its own, and so is what is made of them. */
+/** The SQL that differs between the databases. Tables and rows are typed `never`, so that each query builder accepts them. */
 export interface SqlFlavor<Builder = object> {
   /** drizzle's query builder over what runs statements. */
   builderOver(run: Run): Builder
@@ -64,17 +64,17 @@ export abstract class Db {
     return this.#builder.delete(from)
   }
 
-  /** Unless a row with one of its keys is there. */
+  /** Inserts the row, unless it would violate a unique key. */
   async insertNew<T extends PgTable>(into: T, row: PgInsertValue<T>): Promise<Touched> {
     return this.flavor.insertNew(this.#builder, into as never, row as never) as PromiseLike<Touched>
   }
 
-  /** In a transaction alone. @returns the number that the database gave to the row */
+  /** Only for use in a transaction. @returns the id that the database gave to the row */
   insertReturningId<T extends PgTable>(into: T, row: PgInsertValue<T>): Promise<number> {
     return this.flavor.insertReturningId(this.#builder, into as never, row as never) as Promise<number>
   }
 
-  /** Any `limit` of the rows. In SQLite of a table with row ids alone. */
+  /** Deletes up to `limit` matching rows. In SQLite the table must have row ids. */
   async deleteSome(from: PgTable, condition: SQL, limit: number): Promise<Touched> {
     return this.flavor.deleteSome(this.#builder, from as never, condition, limit) as PromiseLike<Touched>
   }
@@ -118,15 +118,15 @@ export function builtOnce(build: (db: Db) => SQLWrapper) {
 }
 
 /**
- * For `inArray`: as many values as the next power of two, the last one again and again. Servers keep each text that they prepare, and
- * one for each number of values would be too many.
+ * Pads the values of an `inArray` to the next power of two by repeating the last. Servers keep every statement that they prepare, and
+ * one for each length would be too many.
  */
 export function padded<T>(values: readonly T[]): T[] {
   const length = values.length === 0 ? 0 : 2 ** Math.ceil(Math.log2(values.length))
   return Array.from({ length }, (_, n) => values[Math.min(n, values.length - 1)] as T)
 }
 
-/** drizzle would put a failure into an error of its own, whose message has the query's values in it: who asks gets the failure itself. */
+/** Stops drizzle from wrapping a driver's error in its own, whose message would put the query's values into the log. */
 export function passFailures({ prototype }: { prototype: object }): void {
   Object.assign(prototype, { queryWithCache: (_sql: string, _params: unknown[], run: () => unknown) => run() })
 }

@@ -5,7 +5,7 @@ import type { Verdict } from './failures.ts'
 import type { PoolGauges } from './pool/types.ts'
 import type { QueryContext } from './query-context.ts'
 
-/** What must be unique, and means something when it is there already. */
+/** The unique keys whose violation callers handle. */
 export type UniqueKey = 'email' | 'change'
 
 export interface CausalReads {

@@ -1,6 +1,6 @@
 import type { Asker, PoolEvents } from './pool/types.ts'
 
-/** Whose session met an event: a request, or a job in the background. Neither for a command's. */
+/** The request or background job in which an event happened. A command has neither. */
 export type Origin = Asker
 
 /** What the store tells of its own doing, for metrics and the log. */

@@ -19,7 +19,7 @@ export class LoginMistake extends Error {
   }
 }
 
-/** Thrown in a transaction that found out that it may not do what it was asked: nothing was done, and nothing is broken. */
+/** Thrown to roll a transaction back on purpose. Its connection stays usable. */
 export class CalledOff<R = unknown> extends Error {
   readonly outcome: R
   constructor(outcome: R) {

@@ -23,7 +23,7 @@ interface MigrationReport extends Adoption {
   freed: number
   /** Contract steps left for the next time, as servers of older releases were seen. */
   heldBack: HeldBack[]
-  /** What a newer release applied before, and what serves this one too. */
+  /** Migrations that a newer release applied, and that allow this one. */
   newer: string[]
   version: number
 }
@@ -46,7 +46,7 @@ export async function migrate(dialect: Dialect, say: (line: string) => void = ()
     const problem = leftBehind(known, found)
     if (problem !== undefined) throw new Refusal(problem)
     const newer = findNewer(known, found).map(({ name }) => name)
-    // What was there before, and how accounts are found, is the newer release's to put right, by its own rules.
+    // If a newer release has migrated, repairs and login keys are left to it: its rules may differ.
     const isOurs = newer.length === 0
     const mended = isOurs ? await mend(dialect, run) : []
     const { applied, heldBack } = await applySteps(dialect, run, known, found, say)
@@ -66,7 +66,7 @@ export async function migrateIfNew(dialect: Dialect): Promise<void> {
   if (tables.length === 0) await migrate(dialect)
 }
 
-/** What was applied so far, by whichever release; makes the table that holds it, or what it lacks. */
+/** The migrations applied so far, by any release. Creates or completes their table first. */
 async function readApplied({ migrator }: Dialect, run: RunStatement): Promise<Applied[]> {
   await run(
     'create table if not exists schema_migrations (version integer not null primary key, name varchar(100) not null, applied_at bigint not null, serves varchar(64) null)'
@@ -83,8 +83,8 @@ async function readApplied({ migrator }: Dialect, run: RunStatement): Promise<Ap
 }
 
 /**
- * In order, but for contract steps that must wait: those are passed over. A later step can do without them, as the release that
- * has it serves without them.
+ * Applies the pending migrations in order, and skips contract steps that running servers are too old for. No later step depends on
+ * those, as its release also serves without them.
  */
 async function applySteps(
   dialect: Dialect,

@@ -9,7 +9,7 @@ export interface Migration {
   name: string
   /** `expand`: this release needs it. `contract`: it takes away what this release, with or without it, does not use. */
   kind: 'expand' | 'contract'
-  /** The oldest release that can serve on the schema after it; null: none that does not know it. */
+  /** The oldest release that can serve on the schema after it; null: only releases that have this migration. */
   serves: string | null
   statements: string[]
 }

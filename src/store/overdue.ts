@@ -15,7 +15,7 @@ import {
   tokens
 } from './tables.ts'
 
-/** What is of no more use after a while, and the column that says when. */
+/** The tables whose rows expire, each with the column that dates a row. */
 const prunable = {
   sessions: { table: sessions, column: sessions.expiresAt },
   changes: { table: changes, column: changes.at },

@@ -1,6 +1,6 @@
 import type { Origin } from './events.ts'
 
-/** By when a session wants its answers, and what they have cost it: whoever runs its statements keeps count. */
+/** A session as the drivers see it: they obey its deadline and add to its counters. */
 export interface QueryContext extends Origin {
   /** `performance.now()` at which the session gives up. */
   readonly deadline: number

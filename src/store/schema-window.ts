@@ -14,7 +14,7 @@ export interface SchemaVersion {
   known: number
   /** Why this release cannot serve on it, and what to do; undefined when it can. */
   problem: string | undefined
-  /** What this release would take away, and has not yet. */
+  /** The contract migrations that are not applied yet. */
   uncontracted: string[]
 }
 
@@ -34,7 +34,7 @@ export function judgeSchema(known: readonly Migration[], applied: readonly Appli
   }
 }
 
-/** Why this release cannot serve any more, whatever it does: a newer one made steps that do not allow for it. */
+/** Why this release is too old for the schema; undefined if every newer migration allows it. */
 export function leftBehind(
   known: readonly Migration[],
   applied: readonly Applied[],
@@ -56,7 +56,7 @@ const newestOf = (steps: readonly Applied[]) => Math.max(0, ...steps.map(({ vers
 export function schemaReader(dialect: Dialect): (db: Db) => Promise<SchemaVersion> {
   const known = knownMigrations(dialect.migrator.folder)
   const { version, name, serves } = migrations
-  /** @throws what the database said, unless that is what it lacks */
+  /** @throws the database's error, unless it is about a missing table or column */
   const readApplied = async (db: Db): Promise<Applied[]> => {
     try {
       return await db.select({ version, name, serves }).from(migrations)
@@ -64,7 +64,7 @@ export function schemaReader(dialect: Dialect): (db: Db) => Promise<SchemaVersio
       if (isMissing('table', error)) return []
       if (!isMissing('column', error)) throw error
     }
-    // Made before a migration said whom it serves, and not migrated since.
+    // The oldest schemas have no column `serves`.
     return (await db.select({ version, name }).from(migrations)).map(row => ({ ...row, serves: null }))
   }
   return async db => judgeSchema(known, await readApplied(db))

@@ -14,8 +14,8 @@ export async function countStuckLists(run: RunStatement): Promise<number> {
 }
 
 /**
- * Lets them go on after the last number. One list at a time, and by its id: an update that looked for them would lock every list,
- * and Galera would take it back for anybody's change.
+ * Raises each stuck list's version to that of its last change. It goes by id, one at a time: an update that searched for them would
+ * lock every list, and Galera would abort it for anybody's change.
  * @returns how many there were
  */
 export async function freeStuckLists({ verdict }: Dialect, run: RunStatement): Promise<number> {
@@ -23,7 +23,7 @@ export async function freeStuckLists({ verdict }: Dialect, run: RunStatement): P
   for (const [id] of stuck) {
     const [last] = await run(`select max(version) from changes where list_id = ${Number(id)}`)
     const free = `update lists set version = ${Number(last?.[0])} where id = ${Number(id)} and version < ${Number(last?.[0])}`
-    // Taken back by Galera, it is run again; PostgreSQL has it in the migration's own transaction, and takes nothing back.
+    // Galera may abort it, and it is then run once more.
     await run(free).catch(error => {
       if (verdict(error) !== 'again') throw error
       return run(free)

@@ -3,13 +3,13 @@ import type { Language } from '../i18n/index.ts'
 
 /**
  * Every table of the application; migrations/ makes them. The lab guide's tables and columns keep their Portuguese names here and
- * nowhere else. Moments are milliseconds since 1970. They are PostgreSQL's to drizzle, and MariaDB's and SQLite's query builders
- * take them as they are: of a column those need its name, and how its values are read, which is the same for numbers and texts.
+ * nowhere else. Moments are milliseconds since 1970. The tables are declared once, with drizzle's types for PostgreSQL. The query
+ * builders for MariaDB and SQLite accept them, as they only need a column's name and read numbers and texts in the same way.
  */
 
 /** Whole numbers up to 2^53. */
 const number = (name: string) => bigint(name, { mode: 'number' })
-/** One that the database gives out. */
+/** A primary key that the database generates. */
 const id = (name: string) => bigserial(name, { mode: 'number' }).primaryKey()
 
 /** The guide's `clientes`. */
@@ -32,7 +32,7 @@ export const items = table('compras', {
   listId: number('list_id').notNull(),
   /** The number of the list's change that last touched it; 0 for what no change has. */
   version: number('version').notNull(),
-  /** The name that a program gave it; null: its number is its name. */
+  /** The id that a client chose for it; null: the API uses `id`. */
   uid: text('uid'),
   type: text('tipo').notNull(),
   unit: text('unit').notNull(),
@@ -48,7 +48,7 @@ export const items = table('compras', {
   thousandths: number('thousandths')
 })
 
-/** What changes carry, and lists show, of an item, beside its quantity. */
+/** The columns of an item that lists show and changes record, besides its quantity. */
 export const itemContent = {
   uid: items.uid,
   type: items.type,
@@ -68,9 +68,9 @@ export const lists = table('lists', {
   /** The number of the list's latest change. */
   version: number('version').notNull(),
   createdAt: number('created_at').notNull(),
-  /** Out of sight, with all that is on it. */
+  /** When it was archived; its items stay. */
   putAwayAt: number('put_away_at'),
-  /** What was on it is in the change that removed it. */
+  /** When it was deleted; its items are then kept only in the change that deleted it. */
   removedAt: number('removed_at'),
   /** 1: it is there to fill other lists. */
   isTemplate: number('is_template').notNull()
@@ -92,7 +92,7 @@ export type MemberRole = Exclude<Role, 'owner'>
 /** Links to a list: by which people are invited, or which show it to whoever has them. */
 export const invitations = table('invitations', {
   id: text('id').notNull(),
-  /** Whoever reads the table has no link. */
+  /** Only the token's hash is stored, so the table gives no link away. */
   hash: text('token_hash').notNull(),
   listId: number('list_id').notNull(),
   role: text('role').$type<MemberRole>().notNull(),
@@ -131,7 +131,7 @@ export type ChangeKind =
 export const changes = table('changes', {
   listId: number('list_id').notNull(),
   version: number('version').notNull(),
-  /** Who made it. With the key unique: an account's key stands for one change. */
+  /** Who made it. Unique together with `key`, the idempotency key. */
   accountId: number('account_id').notNull(),
   key: text('change_key').notNull(),
   /** A hash of what was asked for, to tell a repetition from another use of the key. */
@@ -166,32 +166,32 @@ export const shopOrders = table('shop_orders', {
   shop: text('shop').notNull(),
   /** As it was last written. */
   name: text('name').notNull(),
-  /** The shop and names in its order, as JSON: whoever reads it needs no other column. */
+  /** JSON with the shop and its items' names in order, so that a page reads only this column. */
   ordered: text('ordered').notNull(),
   /** 1: a person set it, so that it takes more to move it. */
   byHand: number('by_hand').notNull(),
   /** The latest trips since, as JSON. @see Trip */
   trips: text('trips').notNull(),
-  /** Of the row without a shop: 0: orders are not learned. */
+  /** Only in the row without a shop. 0: the account has turned learning off. */
   learns: number('learns').notNull(),
-  /** How often it was written: whoever read it writes only over what was read. */
+  /** Raised by each write, for optimistic locking. */
   version: number('version').notNull()
 })
 
-/** The pictures of each account: what its items name, and what they named lately. */
+/** Each account's pictures: those on its items, and those taken off lately. */
 export const pictures = table('pictures', {
   /** Whose lists they are on. */
   accountId: number('account_id').notNull(),
-  /** Of its file, in hexadecimal, which is the file's name. */
+  /** The SHA-256 of its file in hexadecimal, which is also the file's name. */
   hash: text('hash').notNull(),
-  /** The same of a small one. */
+  /** The hash of its thumbnail. */
   smallHash: text('small_hash').notNull(),
-  /** Of both files. */
+  /** The size of both files together. */
   bytes: number('bytes').notNull(),
   width: number('width').notNull(),
   height: number('height').notNull(),
   addedAt: number('added_at').notNull(),
-  /** Since when no item was found to name it. */
+  /** When the sweep first found it on no item. */
   unnamedSince: number('unnamed_since')
 })
 
@@ -219,7 +219,7 @@ export const loginFailures = table('login_failures', {
 
 /** Which web servers serve on this database. */
 export const servers = table('servers', {
-  /** Of one process: two servers may have one name. */
+  /** Identifies the process, as two servers may have the same name. */
   id: text('id').notNull(),
   name: text('name').notNull(),
   /** Where the others reach it, as in 172.30.1.180:5000; empty while it does not know. */
@@ -231,7 +231,7 @@ export const servers = table('servers', {
 
 /** Which web servers keep files, each in a folder that has to be the same for all: each finds the marks of the others in it. */
 export const fileFolders = table('file_folders', {
-  /** Of one process, and the name of its mark. */
+  /** Identifies the process, and is the file name of its mark. */
   id: text('id').notNull(),
   name: text('name').notNull(),
   /** The servers whose marks it does not find, with a comma between. */
@@ -240,11 +240,11 @@ export const fileFolders = table('file_folders', {
   seenAt: number('seen_at').notNull()
 })
 
-/** With which programs act for an account. */
+/** Personal API tokens. */
 export const tokens = table('tokens', {
   id: text('id').notNull(),
   accountId: number('account_id').notNull(),
-  /** Whoever reads the table has no token. */
+  /** Only the hash is stored, so the table gives no token away. */
   hash: text('token_hash').notNull(),
   /** What its owner calls it. */
   name: text('name').notNull(),
@@ -255,7 +255,7 @@ export const tokens = table('tokens', {
   revokedAt: number('revoked_at'),
   /** Written at most once an hour. */
   lastUsedAt: number('last_used_at'),
-  /** Until then it is known why it no longer counts. */
+  /** When the row is deleted. Until then a program is told why its token no longer works. */
   forgetAt: number('forget_at').notNull()
 })
 
@@ -264,7 +264,7 @@ export const openIdLogins = table('openid_logins', {
   /** A hash of the issuer and the subject: databases differ in which texts are the same. */
   id: text('id').notNull(),
   accountId: number('account_id').notNull(),
-  /** The provider, and whom it means. */
+  /** The provider, and its id for the person. */
   issuer: text('issuer').notNull(),
   subject: text('subject').notNull(),
   joinedAt: number('joined_at').notNull()
@@ -272,7 +272,7 @@ export const openIdLogins = table('openid_logins', {
 
 /** Links with which somebody who has forgotten the password sets a new one. */
 export const passwordResets = table('password_resets', {
-  /** Whoever reads the table has no link. */
+  /** Only the token's hash is stored, so the table gives no link away. */
   hash: text('token_hash').notNull(),
   accountId: number('account_id').notNull(),
   createdAt: number('created_at').notNull(),
@@ -285,16 +285,16 @@ export type MailKind = 'reset' | 'password' | 'email' | 'formerEmail'
 
 /** Mails that are still to be sent. None has a link in it: that is made when it is sent. */
 export const mails = table('mails', {
-  /** Of which its Message-ID is made. */
+  /** The Message-ID is made from it. */
   id: text('id').notNull(),
   /** Whom it is for. 0: nobody, and so it is not sent. */
   accountId: number('account_id').notNull(),
   kind: text('kind').$type<MailKind>().notNull(),
   language: text('language').$type<Language>().notNull(),
-  /** Null: where the account's mail goes when it is sent. */
+  /** Null: the account's e-mail at the time of sending. */
   address: text('address'),
   queuedAt: number('queued_at').notNull(),
-  /** It is sent then. The server that does so puts this off first, for longer than it takes. */
+  /** When to send it. A server claims a mail by moving this past the time that sending takes. */
   dueAt: number('due_at').notNull(),
   tries: number('tries').notNull()
 })
@@ -303,7 +303,7 @@ export const migrations = table('schema_migrations', {
   version: number('version').notNull(),
   name: text('name').notNull(),
   appliedAt: number('applied_at').notNull(),
-  /** The oldest release that can serve after it; null: none that does not know it. */
+  /** The oldest release that can serve after it; null: only releases that have this migration. */
   serves: text('serves')
 })
 
@@ -327,20 +327,20 @@ export const ownTables: readonly PgTable[] = [
   migrations
 ]
 
-/** Rows that are somebody's: which table, whose they are, and what tells them apart. An index begins with these two columns. */
+/** A table whose rows belong to an account or a list: `of` names the owner, `key` the row. An index begins with these two columns. */
 export interface Belonging {
   /** What they are called in the copy that people take of their data. */
   name: string
   table: PgTable
   of: PgColumn
   key: PgColumn
-  /** Members of the table that nobody is shown: what opens something, and what is only of use in here. */
+  /** Columns left out of that copy: secrets and internals. */
   hidden: readonly string[]
-  /** They let somebody in. */
+  /** The rows give access to an account or a list. */
   opens?: true
 }
 
-/** What each account has. Whoever adds a table says here what of it goes into a copy of somebody's data, and with the account. */
+/** The tables that are copied and deleted with an account. A new table with an account's rows belongs here. */
 export const ofAccount: readonly Belonging[] = [
   { name: 'lists', table: lists, of: lists.ownerId, key: lists.id, hidden: ['ownerId'] },
   {

@@ -40,7 +40,7 @@ export async function adoptAccounts({ engine, verdict }: Dialect, run: RunStatem
 
   const { wishes, keyless } = await findWishes(run)
   const adoption: Adoption = { adopted: 0, renewed: 0, keyless }
-  // Nobody signs up meanwhile: there an error ends the whole transaction.
+  // Keeps sign-ups out meanwhile: on PostgreSQL a duplicate key would abort the whole migration.
   if (engine === 'postgres' && wishes.length > 0) await run('lock table clientes in share row exclusive mode')
   const given = new Set<string>()
   for (let start = 0; start < wishes.length; start += BATCH) {

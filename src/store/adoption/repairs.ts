@@ -3,7 +3,7 @@ import type { FoundTable, GuideTable, Repair } from './survey.ts'
 
 /** What `migrate` mends in the same way on each database. */
 
-/** Drops what lets a value of the guide's columns be there once only, as in an e-mail that two accounts have. */
+/** Drops unique indexes on the guide's columns, which would refuse rows that carrinho allows. */
 export const uniqueRepairs = ({ uniques }: FoundTable, { name: table, id }: GuideTable): Repair[] =>
   uniques.flatMap(({ name, columns, drop }) =>
     columns.includes(id) || drop === undefined
@@ -11,7 +11,7 @@ export const uniqueRepairs = ({ uniques }: FoundTable, { name: table, id }: Guid
       : { statement: drop, note: `${name} let each ${columns.join(', ')} of ${table} be there once only` }
   )
 
-/** Puts a value, as SQL writes it, where rows have none. */
+/** Replaces the column's nulls with `value`, a SQL literal. */
 export async function nullRepairs(run: RunStatement, table: string, column: string, value: string): Promise<Repair[]> {
   const [row] = await run(`select count(*) from ${table} where ${column} is null`)
   const count = Number(row?.[0])

@@ -125,7 +125,7 @@ async function surveyPlace(run: RunStatement): Promise<{ obstacles: string[]; ri
   return { obstacles, rights }
 }
 
-/** The primary key, what numbers new rows, and where that stands: a copy with ids of its own leaves it at 1. */
+/** Checks the primary key and its sequence. Rows imported with their ids leave the sequence at 1. */
 async function mendId(
   run: RunStatement,
   table: Found,

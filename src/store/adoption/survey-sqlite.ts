@@ -66,7 +66,7 @@ async function readTables(run: RunStatement): Promise<FoundTable[]> {
             columns: (await run('select name from pragma_index_info(?) order by seqno', [String(index)])).map(
               ([column]) => String(column ?? 'an expression').toLowerCase()
             ),
-            // What a table was made with is a part of it.
+            // An index declared in `create table` cannot be dropped.
             drop: origin === 'c' ? `drop index ${quote(String(index))}` : undefined
           }))
       )
@@ -85,7 +85,7 @@ async function readTables(run: RunStatement): Promise<FoundTable[]> {
           .filter(row => Number(row[4]) > 0)
           .sort((a, b) => Number(a[4]) - Number(b[4]))
           .map(([column]) => String(column).toLowerCase()),
-        // Two accounts with one e-mail have one key, too.
+        // A unique e-mail keeps nobody out whom the unique login key would let in.
         uniques: uniques.filter(({ columns: of }) => !['email_key', 'email'].includes(of.join()))
       }
     })

@@ -5,7 +5,7 @@ import { ownTables } from '../tables.ts'
 export interface Survey {
   /** What somebody must do first; each says what is so, and the statement that mends it. */
   obstacles: string[]
-  /** The same, where it is in the way of altering tables only, and not of using them. */
+  /** Missing privileges. They prevent migrating, not serving. */
   rights: string[]
   /** What `migrate` does by itself, in this order. */
   repairs: Repair[]

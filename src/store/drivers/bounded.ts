@@ -16,7 +16,7 @@ export function bounded<R>(
       reject(new StatementTimeout(timeoutMs))
       destroy()
     }
-    // What came while this process was busy is read first: it would otherwise take its own slowness for the node's.
+    // setImmediate lets an answer be read that arrived while this process was busy, so the node is not blamed for our delay.
     const timer = setTimeout(() => setImmediate(giveUp), timeoutMs)
     const settle = () => {
       isSettled = true

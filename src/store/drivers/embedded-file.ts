@@ -31,7 +31,7 @@ export function makePrivate(file: string): void {
   }
 }
 
-/** SQLite opens what this user may only read without a word, and fails at each write. @throws Error of the file system */
+/** SQLite silently opens a read-only file, and then fails at each write. @throws Error of the file system */
 export function assertWritable(file: string): void {
   for (const name of [file, `${file}-wal`, `${file}-shm`]) {
     try {
@@ -43,8 +43,9 @@ export function assertWritable(file: string): void {
 }
 
 /**
- * Whether files that were open for writing may be no more: marked so, or on a file system that the kernel made read-only after an
- * error. Then one may look as if one could be written, and a new mode, the same as before, is refused. None is opened: see above.
+ * Whether the database's files have become read-only, by their mode or because the kernel remounted the file system after an error.
+ * `access` can miss the latter, so the current mode is set again as a probe. No file is opened, as closing it would drop SQLite's
+ * locks.
  */
 export function isReadOnly(file: string): boolean {
   try {
@@ -119,7 +120,7 @@ function copy(file: string, draft: string): void {
   }
 }
 
-/** A copy that cannot be read is worth nothing, and is noticed when it is too late. */
+/** Checks the copy now, since damage would otherwise be noticed only when it is restored. */
 function readBack(draft: string): Pick<Backup, 'accounts' | 'items'> {
   const database = new DatabaseSync(draft, { returnArrays: true })
   try {

@@ -3,7 +3,7 @@ import type { Connection } from '../connection.ts'
 
 /** A node's counters say what was since it started, so they are read twice. */
 const WATCH_MS = 1000
-/** Of that time. For less a healthy node stops the others, too, when many write at one moment. */
+/** The share of WATCH_MS that writes must have been paused. Healthy nodes cause shorter pauses in a burst of writes. */
 const LEAST_SHARE = 0.1
 /** A node that is slow is also slow to answer. */
 const ANSWER_MS = 3000

@@ -46,8 +46,8 @@ export async function leaseLock<R>(
 }
 
 /**
- * A lease is over when it was not renewed while this process watched: what its time says by the holder's clock, which may
- * be ahead, or was, does not count.
+ * Waits for the lease and takes it. Another's lease has expired when it was not renewed for LEASE_MS by our own clock, as the holder's
+ * clock may be wrong.
  */
 async function take(
   run: RunStatement,

@@ -19,10 +19,10 @@ export async function connect(
   const wire = await openWire(database, limits)
   const seconds = Math.max(1, Math.ceil(limits.statementMs / 1000))
   try {
-    // SIMULTANEOUS_ASSIGNMENT: an UPDATE reads the row as it was for all that it sets, as SQL
-    // and the other databases have it. The statement's own deadline also ends it on the server. Answered by the query cache, a SELECT does
-    // not tell that its transaction was rolled back. In a table of some hundred rows the optimizer prefers reading them all to an index:
-    // a change would lock the items of everybody's lists, and fail where one of these changes.
+    // SIMULTANEOUS_ASSIGNMENT: every assignment of an UPDATE sees the old row, as in the other databases.
+    // max_statement_time: the server, too, ends a statement at its deadline.
+    // query_cache_type: a cached SELECT would not report that its transaction was rolled back.
+    // optimizer_scan_setup_cost: small tables would be scanned whole, so a change would lock everybody's items.
     await query(
       wire,
       `${SESSION}, innodb_lock_wait_timeout = ${seconds}, max_statement_time = ${seconds},
@@ -42,7 +42,7 @@ export async function connect(
   }
 }
 
-/** In a comment that MariaDB reads, as a SELECT is known by its first word. */
+/** An executable comment, so that the pattern SELECT still recognizes the statement after it. */
 const WITHOUT_WAITING = '/*M! set statement wsrep_sync_wait = 0 for */ '
 
 const SPOKEN = `'character_set_client', 'character_set_connection', 'character_set_results'`

@@ -1,7 +1,7 @@
 import type { UniqueKey } from '../dialect.ts'
 import { connectionVerdict, driverCode, driverField, LoginMistake, rootError, type Verdict } from '../failures.ts'
 
-/** A lock's wait, or, as a SELECT takes none, that for causality. */
+/** A lock wait timed out. In a plain SELECT, which takes no locks, it was the wait for causality. */
 const WAIT_TIMED_OUT = 1205
 
 /** What was prepared is no longer there, or no longer fits the tables: not begun, and sound on a new connection. */
@@ -80,12 +80,12 @@ export const leavesConnectionSound = (error: unknown): boolean => {
   return code >= 1000 && !NODE_UNFIT.has(code) && !isFull(error)
 }
 
-/** The server prepares no more statements, for nobody. */
+/** The server has reached `max_prepared_stmt_count`, which all its users share. */
 export const isOutOfStatements = (error: unknown): boolean => Number(driverCode(error)) === 1461
 
 export const isWaitTimeout = (error: unknown): boolean => Number(driverCode(error)) === WAIT_TIMED_OUT
 
-/** The account wants to be proved in a way that the driver does not know; its own words would send people to its source. */
+/** Explains a login that failed for an authentication plugin which the driver lacks; undefined for other errors. */
 export function loginMistake(error: unknown): Error | undefined {
   const { message = '', code = undefined } = error instanceof Error ? (error as NodeJS.ErrnoException) : {}
   const plugin =

@@ -9,7 +9,7 @@ import { openWire, query, SESSION, type Wire } from './mysql-wire.ts'
 
 /** Altering a large table takes its time. */
 const MIGRATION_MS = 30 * 60_000
-/** Waiting until others let go of one does not. */
+/** The longest wait for a lock that another program holds. */
 const LOCK_SECONDS = 60
 
 /** Strict, so that nothing is cut to fit; a row with the id 0 keeps it; foreign keys do not hold their columns' types. */

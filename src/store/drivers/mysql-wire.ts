@@ -50,8 +50,8 @@ async function open(database: ServerDatabase, limits: DatabaseLimits): Promise<W
   const keepAlive = { keepAlive: true, keepAliveInitialDelay: 1000 }
   const socket = connectTcp({ host: database.host, port: database.port, noDelay: true, ...keepAlive })
   const settings: ConnectionOptions = {
-    // Only the certificate is compared with it. The driver takes an address for no name, and would compare with `localhost`;
-    // with the dot it hands it to Node, which compares without the dot.
+    // Used only to check the certificate. For an IP address the driver would check `localhost` instead; with a final dot it passes the
+    // address on to Node, which ignores the dot.
     host: isIP(database.host) ? `${database.host}.` : database.host,
     port: database.port,
     user: database.user,
@@ -62,7 +62,7 @@ async function open(database: ServerDatabase, limits: DatabaseLimits): Promise<W
     stream: socket,
     rowsAsArray: true,
     maxPreparedStatements: 500,
-    // What MariaDB says of a union in which one side has an id without a sign. Ours are whole, up to 2^53.
+    // MariaDB types a union of signed and unsigned ids as DECIMAL. Ours are whole numbers below 2^53.
     decimalNumbers: true,
     // In a statement that is sent as text an object would otherwise be written as a piece of SQL.
     stringifyObjects: true,
@@ -87,7 +87,7 @@ async function open(database: ServerDatabase, limits: DatabaseLimits): Promise<W
   })
 }
 
-/** What is answered with rows, with a comment of ours before it or without. */
+/** Matches a statement that returns rows, with or without a comment before it. */
 export const SELECT = /^\s*(?:\/\*.*?\*\/\s*)?(?:select|show)\b/i
 
 /** One statement as text. */
@@ -103,9 +103,8 @@ export const query = (
 type Callback = (error: QueryError | null, result: unknown) => void
 
 /**
- * What the driver calls back with, as an answer or an error of ours. @throws like `bounded`
- * @param isSelect it has rows, if none: a server that says only that it is done was not understood, or answers something else,
- * and to take that for no rows would sign people out
+ * Turns the driver's callback into an Answer or one of our errors. @throws like `bounded`|@param isSelect a bare OK then counts as a
+ * lost connection: taking it for an empty result would sign people out
  */
 export const answerWithin = (
   timeoutMs: number,

@@ -35,7 +35,7 @@ export function mysqlDialect(options: MysqlOptions): Dialect {
 
     flavor,
 
-    // What can be seen in a Galera cluster every node has received.
+    // In Galera a commit is visible only after every node has received it.
     settle: async () => {},
 
     verdict: mysqlVerdict,
@@ -53,7 +53,7 @@ const flavor: SqlFlavor<MySqlRemoteDatabase> = {
   builderOver: run =>
     drizzle(async (sql, params, method) => {
       const answer = await run(sql, params, method === 'all')
-      // What a write did is looked for in the first row, and all of them are handed on.
+      // drizzle reads a write's result from the first row and returns the array, so both carry it.
       return method === 'all' ? answer : { rows: Object.assign([answer], answer) }
     }),
   insertNew: (db, into, row) => db.insert(into).ignore().values(row),

@@ -7,7 +7,7 @@ import { existsSync, readFileSync, statSync } from 'node:fs'
 const SHARED =
   /^(?:nfs\d?|cifs|smb\w*|afs|ceph|lustre|gpfs|beegfs|fuse\.(?:sshfs|glusterfs|ceph|ceph-fuse|rclone|s3fs|juicefs))$/
 
-/** Linux has it, but in a chroot without /proc. */
+/** Exists on Linux, except in a chroot without /proc. */
 const MOUNTS = '/proc/self/mountinfo'
 
 /** The kind of network drive that a folder is on; undefined on a disk of this machine, and where nothing says what it is on. */
@@ -15,7 +15,7 @@ export function networkDriveOf(folder: string): string | undefined {
   if (!existsSync(MOUNTS)) return undefined
   const { dev } = statSync(folder)
   const device = `${(dev >> 8) & 0xfff}:${(dev & 0xff) | ((dev >>> 12) & 0xfff00)}`
-  // Not statfs: its numbers know not which FUSE it is.
+  // statfs would not tell one FUSE file system from another.
   const type = readFileSync(MOUNTS, 'utf8')
     .split('\n')
     .find(line => line.split(' ')[2] === device)

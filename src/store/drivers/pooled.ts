@@ -8,7 +8,7 @@ import { NoConnection } from '../pool/errors.ts'
 import { Pool } from '../pool/pool.ts'
 import type { QueryContext } from '../query-context.ts'
 
-/** For a connection on which a slow node is looked for: it may lead to that one. */
+/** The connect timeout while looking for a slow node, as the connection may lead to that very node. */
 export const SLOW_CONNECT_MS = 3000
 
 interface PooledOptions {
@@ -129,7 +129,7 @@ export class Pooled {
     return this.#ask(timeoutMs, (connection, ms) => connection.describe(ms))
   }
 
-  /** What of a dialect is the pool's alone to answer. */
+  /** The part of a Dialect that the pool implements. */
   ofDialect() {
     return {
       run: this.run.bind(this),

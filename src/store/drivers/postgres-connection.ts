@@ -14,9 +14,9 @@ import { tlsOptions, withOptionalTls } from './tls.ts'
 export const ON_PRIMARY = '/*NO LOAD BALANCE*/ '
 
 /**
- * Has the primary end a transaction that stands still for so long, or whose client's host is not heard of for as long: one whose
- * statement arrived in part does not count as standing still. `set` would do it on pgpool's standby, too: pgpool begins each
- * transaction there as well and then leaves it alone, and the end of that session would be the end of the client's.
+ * A statement that makes the primary end a transaction which is idle for `ms`, or whose client is unreachable that long (a
+ * half-received statement does not count as idle). It avoids `set`, which pgpool also sends to the standby: every transaction is idle
+ * there, and ending that session would end the client's.
  */
 export function giveUpTransactions(ms: number, scope: 'session' | 'transaction'): string {
   const settings = {
@@ -68,7 +68,7 @@ async function open(database: ServerDatabase, limits: DatabaseLimits, onPrimary:
   }
 }
 
-/** What the driver cannot read it throws out of the socket's listener, which would end the process: it ends the connection. */
+/** The driver throws from its socket listener at a message that it cannot parse. This ends the connection instead of the process. */
 function catchParser(client: pg.Client): void {
   const { connection } = client
   connection.once(client.ssl ? 'sslconnect' : 'connect', () => {
@@ -93,11 +93,11 @@ const parserOf = ((oid: number, format: 'text') =>
   oid === INT8 ? Number : pg.types.getTypeParser(oid, format)) as typeof pg.types.getTypeParser
 
 /**
- * Of the application's few dozen statements. Each is called by what it says: of a session that a pooler lends to several web
- * servers, a name that is only counted would run another server's statement.
+ * The names of prepared statements, by their text. A name is a hash of the text: with a counter, web servers that share a pooler's
+ * session would run each other's statements.
  */
 const names = new Map<string, string>()
-/** A pooler lends one session to several connections (PgBouncer's transaction mode): what was prepared is nobody's. */
+/** Set once a pooler is found to share sessions (PgBouncer's transaction mode). Statements are no longer prepared then. */
 let areSessionsLent = false
 const IS_THERE_ALREADY = '42P05'
 
@@ -139,7 +139,7 @@ class PostgresConnection extends ServerConnection {
             if (code === IS_THERE_ALREADY) areSessionsLent = true
             reject(isSqlState(code) ? error : new ConnectionLost(error))
           } else if (result.rows.length === 0 && result.command !== 'SELECT' && SELECT.test(text)) {
-            // The answer to something else: to take that for no rows would sign people out.
+            // This answers some other statement. Taking it for an empty result would sign people out.
             reject(new ConnectionLost(new Error('a SELECT was answered without rows')))
           } else resolve({ rows: result.rows, affectedRows: result.rowCount ?? 0 })
         }
@@ -165,8 +165,8 @@ class PostgresConnection extends ServerConnection {
   }
 
   /**
-   * Asks the node who it is: `cluster_name` where the operator set one, its address otherwise. Without a function that
-   * pgpool would keep on the primary: where reads may go anywhere, this tells where this connection's go.
+   * Asks the node for its name: `cluster_name` if set, otherwise its address. The query has no function that pgpool keeps on the
+   * primary, so it reaches the node that this connection's reads do.
    */
   async describe(timeoutMs: number): Promise<NodeInfo> {
     const { rows } = await this.run(

@@ -41,7 +41,7 @@ const UNKNOWN = new Set([
 const FULL = '53100' // disk full
 /** PostgreSQL has no code of its own for a quota and for a file that may not grow, and says them in the server's language. */
 const NO_ROOM = /(?:Disk quota exceeded|File too large)$/
-/** Its function that makes a table's file longer. */
+/** The routines in PostgreSQL that extend a table's file. */
 const EXTENDS = /^md(?:zero)?extend$/
 /** A standby, a primary that is one no longer, or a session that began while the database was closed to writes. */
 const READ_ONLY = '25006'
@@ -85,7 +85,7 @@ export const isLockTimeout = (error: unknown): boolean => driverCode(error) === 
 /** By the number in the server's request: https://www.postgresql.org/docs/current/protocol-message-formats.html */
 const UNKNOWN_LOGINS: Record<string, string> = { 2: 'Kerberos', 6: 'SCM credentials', 7: 'GSSAPI', 9: 'SSPI' }
 
-/** The server wants the account to be proved in a way that the driver does not know. */
+/** Explains a login that failed for an authentication method which the driver lacks; undefined for other errors. */
 export function loginMistake(error: unknown): Error | undefined {
   const kind = /Unknown authenticationOk message type (\d+)/.exec(driverField(error, 'message'))?.[1]
   if (kind === undefined) return undefined

@@ -28,7 +28,7 @@ export const postgresMigrator = (database: ServerDatabase, limits: DatabaseLimit
     onConnection(database, limits, true, async run => {
       await run('begin')
       await run(`set local lock_timeout = ${LOCK_MS}`)
-      // Longer than a web server's: minutes of work are not to be lost as this process stood still for a moment, or the network.
+      // A longer limit than a web server's, so that a short stall does not undo minutes of work.
       await run(giveUpTransactions(LOCK_MS, 'transaction'))
       // One transaction holds every change, and a lock that ends with it whatever happens.
       const [free] = await run(`${ON_PRIMARY}select pg_try_advisory_xact_lock(${MIGRATION_LOCK})`)

@@ -5,15 +5,15 @@ const LOOKS = 10
 const EVERY_MS = 100
 const ANSWER_MS = 3000
 
-/** This user's own commits: what others do only a member of pg_monitor sees, as well as which standbys are waited for. */
+/** Without pg_monitor a user sees only its own waiting commits, and not which standbys they wait for. */
 const WAITING = `select
   (select count(*) from pg_stat_activity
     where wait_event = 'SyncRep' and clock_timestamp() - query_start > interval '50 ms'),
   (select string_agg(distinct application_name, ',') from pg_stat_replication where sync_state in ('sync', 'quorum'))`
 
 /**
- * The standbys that commits wait for, when these wait for most of a second's looks. `?` is one that is not there, or that this
- * user may not see.
+ * The standbys that commits waited for in most of ten samples within a second. `?` stands for one that is gone, or that this user may
+ * not see.
  */
 export async function findSlowStandbys(connect: () => Promise<Connection>): Promise<string[]> {
   const connection = await connect()

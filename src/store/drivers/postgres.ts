@@ -47,8 +47,8 @@ export function postgresDialect(options: PostgresOptions): Dialect {
 }
 
 /**
- * A commit without a row. One whose wait for a standby was cut short, because its session was ended, is there for all to see and on
- * no second host yet; this one comes after it in the log: a standby that has it has both.
+ * Commits without changing a row, and so waits for the standbys. An earlier commit whose own wait was cut short is visible but may be
+ * on no second host yet. This one follows it in the log, so a standby that confirms it has both.
  */
 const SETTLE = `select pg_logical_emit_message(true, 'carrinho', '')`
 

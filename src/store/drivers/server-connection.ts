@@ -8,12 +8,12 @@ import type { Answer, Connection, NodeInfo, RunOptions } from '../connection.ts'
 export const IDLE_TRANSACTION_SECONDS = 2
 
 /**
- * What is asked for a sign of life. The question and its answer each fill a packet: where only small ones come through, as behind a wrong
- * MTU, a node would answer a shorter one for ever, and no list.
+ * The query that checks a connection. It and its answer each fill a packet: behind a wrong MTU a short one would succeed while real
+ * queries hang.
  */
 export const SIGN_OF_LIFE = `select '${'.'.repeat(2000)}'`
 
-/** A connection to a database server: the end of it, which the pool must hear of once, is the same with every driver. */
+/** What the drivers' connections share: they tell the pool once when they close. */
 export abstract class ServerConnection implements Connection {
   node: string
   role = 'primary'

@@ -72,10 +72,10 @@ export function connect(file: string, busyMs = BUSY_MS) {
   }
 }
 
-/** With `returning`. Such a statement answers with one row at most, and is run in a transaction alone. */
+/** An `insert … returning`. It returns at most one row, and is only run in a transaction. */
 const WRITES = /^\s*insert\b/i
 
-/** Of the driver's ways to read rows only `get`, for the first, says which error it was: what failed is asked again with it. */
+/** The driver's `all` throws without an error code, so a failed query is repeated with `get`, which gives one. */
 function rowsOf(statement: StatementSyncInstance, params: unknown[], writes: boolean): unknown[][] {
   if (writes) {
     const row = statement.get(...params)

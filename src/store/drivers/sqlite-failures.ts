@@ -30,10 +30,10 @@ export function named(error: unknown): unknown {
   return error
 }
 
-/** Also what a quota or a limit on the size of files says, which is not "full" to SQLite. */
+/** SQLite reports a quota or a limit on file size as an I/O error, not as SQLITE_FULL. */
 const NO_ROOM = new Set(['SQLITE_FULL', 'SQLITE_IOERR_WRITE', 'SQLITE_IOERR_SHMSIZE'])
 export const isNoRoom = (error: unknown): boolean => NO_ROOM.has(String(driverCode(error)))
-/** The same codes as for many another trouble with a file: which of them it is the file system says. */
+/** These codes have many causes, so the file system is asked whether the files are read-only. */
 const FILE_TROUBLE = /^SQLITE_(?:IOERR|CANTOPEN|PERM)/
 
 /** @param mayBeWritten asks the file system for the files of the database */

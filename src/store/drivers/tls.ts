@@ -19,7 +19,7 @@ export function tlsOptions(tls: Tls) {
   }
 }
 
-/** Both drivers say it in words alone. */
+/** Neither driver has an error code for this. */
 const NO_TLS = /server does not support (?:SSL|secure) connection/i
 
 /** What `open` opens; where TLS is optional and the server has none, without it. */

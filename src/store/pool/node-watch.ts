@@ -6,13 +6,13 @@ interface NodeWatchOptions<C extends Connection> {
   clock: Clock
   everyMs: number
   silentMs: number
-  /** An idle connection to a node that is wanted, which is then the watch's own. */
+  /** Takes an idle connection to a wanted node out of the pool, for the watch to keep. */
   lend(isWanted: (node: string) => boolean): C | undefined
   /** The clock's time at which the node last answered on another connection. */
   heardAt(node: string): number
   /** The node gave a sign of life. */
   heard(): void
-  /** A connection of the watch's own is no more. */
+  /** The watch's own connection to the node broke. */
   lost(node: string): void
   /** The node no longer answers, on any connection. */
   silent(node: string): void

@@ -23,13 +23,13 @@ const LATE_FACTOR = 5
 const FIRST_LATE_AFTER = 4
 
 /**
- * Decides when a pool opens connections. One for each caller that waits, as far as there is room, and those that it keeps
- * open anyhow; for callers alone, and one at a time, while others are late, or while none can be had. Then they are tried at growing distances, too: a database that comes up, or a pgpool
- * that makes a process for each connection, must not be kept busy by those who wait for it.
+ * Decides when a pool opens connections: one for each waiting caller as far as there is room, and those that it always keeps. While
+ * connections are late or refused it opens one at a time, and only for callers. After refusals it also backs off, so as not to swamp a
+ * database that is starting, or a pgpool that forks for each connection.
  */
 export class Opener<C extends Connection> {
   readonly #options: OpenerOptions<C>
-  /** Connections that are being opened, and of these those that are late: they no longer count. */
+  /** How many connections are being opened. A late one moves from this count to `#late`. */
   #opening = 0
   readonly #late = new Set<object>()
   /** Connections in a row that could not be had, and the time until the next is tried. */
@@ -118,8 +118,8 @@ export class Opener<C extends Connection> {
   }
 
   /**
-   * Several times what a connection usually takes: on a machine that is short of time all of them take long, and asking
-   * for more would keep it so. Before the first has come nothing is known, and none is late.
+   * Several times what a connection usually takes: on a busy machine all are slow, and opening more would make it worse. Until the
+   * first has opened, a fixed longer time is used.
    */
   #lateAfterMs(): number {
     const { lateAfterMs } = this.#options

@@ -252,7 +252,7 @@ export class Pool<C extends Connection = Connection> {
       const waiter: Waiter<C> = {
         resolve,
         reject,
-        // In steps: Node keeps a list for each duration, and makes and drops one for each that nobody shares.
+        // Rounded up, because Node keeps a timer list for each distinct duration.
         timer: this.#clock.after(
           WAIT_STEP_MS * Math.ceil(Math.max(1, deadline - this.#clock.now()) / WAIT_STEP_MS),
           () => {
@@ -280,7 +280,7 @@ export class Pool<C extends Connection = Connection> {
     return this.#total() < this.#options.size
   }
 
-  /** Told to one who waits, if nothing else is coming for that caller. */
+  /** Fails the longest-waiting caller, unless enough connections are still on their way for all. */
   #refused(error: unknown, stillToCome: number): void {
     this.#disturbances++
     this.#lastRefusal = error
@@ -312,7 +312,7 @@ export class Pool<C extends Connection = Connection> {
     this.#watch.start()
   }
 
-  /** To who waits longest, or to the back of the line. */
+  /** Gives the connection to the longest-waiting caller, or puts it at the end of the idle ones. */
   #handOn(slot: Slot<C>): void {
     const waiter = this.#nextWaiter()
     if (waiter) {
@@ -351,7 +351,7 @@ export class Pool<C extends Connection = Connection> {
     return latest
   }
 
-  /** Whoever waits on it is told now, not at the end of its patience. */
+  /** Destroys all connections to a silent node, so that their callers fail now and not at their deadlines. */
   #giveUp(node: string): void {
     this.#options.events.nodeSilent(node)
     this.#dropIdle(slot => slot.connection.node === node, 'silent')

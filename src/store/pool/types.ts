@@ -12,7 +12,7 @@ export interface Connection {
   onClose(listener: () => void): void
 }
 
-/** Whose question met an event; handed on to the events as it is. */
+/** The request or job that wants a connection. The pool only passes it on to its events. */
 export interface Asker {
   readonly requestId: string | undefined
   readonly job: string | undefined
