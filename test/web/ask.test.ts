@@ -41,7 +41,7 @@ describe('whether the site is away', () => {
       const answer = await askOnce(`${url}${path}`, { withinMs })
       assert.deepEqual([answer?.status, answer?.text], [Number(path.slice(1, 4)), 'text'], path)
     }
-    for (const path of ['/500', '/502', '/503', '/504', '/502own', '/503own', '/504own']) {
+    for (const path of ['/500', '/502', '/503', '/504', '/521', '/530', '/502own', '/503own', '/504own']) {
       assert.equal(await askOnce(`${url}${path}`, { withinMs }), undefined, path)
     }
   })

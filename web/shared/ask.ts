@@ -16,9 +16,9 @@ export interface Question extends RequestInit {
 const firstWaitMs = 500
 const longestWaitMs = 5_000
 
-/** Not a web server's own answer, or one that says it could not look. A balancer's own 500: its server died half-way. */
+/** True for 502 to 504, and for any 5xx that a proxy made itself: the request may succeed if it is sent again. */
 export const isAway = ({ status, headers }: Response): boolean =>
-  (status >= 502 && status <= 504) || (status === 500 && !headers.has('x-served-by'))
+  (status >= 502 && status <= 504) || (status >= 500 && !headers.has('x-served-by'))
 
 const isSignedOut = ({ status, redirected, url }: Response): boolean =>
   status === 401 || (redirected && new URL(url).pathname === '/login')
