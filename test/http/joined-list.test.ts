@@ -1,0 +1,32 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { translator } from '../../src/i18n/index.ts'
+import { visibleText } from '../helper/html.ts'
+import { join } from '../helper/invitations.ts'
+import { sharedSite, signedIn } from '../helper.ts'
+
+const site = sharedSite('sqlite')
+const say = translator('pt')
+
+test('links back to the list lead to the joined one, not to the member’s own empty list', async t => {
+  const [ana, rui] = [await signedIn(t, site.server), await signedIn(t, site.server)]
+  await rui.get(`${await join(ana, rui)}/`)
+  for (const path of ['/', '/logout']) {
+    assert.match((await rui.get(path)).text, /<a class="button[^"]*" href="\/listas\/ultima"/, path)
+  }
+})
+
+test('a reader is not asked to write, and sees no button that does nothing', async t => {
+  const [ana, rui] = [await signedIn(t, site.server), await signedIn(t, site.server)]
+  const list = `${await join(ana, rui, { role: 'reader' })}/`
+  const { text: empty } = await rui.get(list)
+  assert.ok(!visibleText(empty).includes(say('list.empty.text')))
+  assert.match(empty, /class="skip" href="#main"/)
+
+  await ana.addItem({ tipo: 'Leite' })
+  const [milk] = await ana.items()
+  await ana.postJson('/carrinho/marcar', { done: [milk?.id], open: [] })
+  const [rows = ''] = /<form id="items".*?<\/form>/s.exec((await rui.get(list)).text) ?? []
+  assert.match(rows, /Leite/)
+  assert.doesNotMatch(rows, /<button/)
+})
