@@ -24,11 +24,27 @@ const worker = globalThis as unknown as {
 const PAGES = 'pages-'
 const ASSETS = 'assets'
 const OFFLINE = '/sem-ligacao'
+/** The manifest's `start_url`: the server redirects it to the list that was open last. */
+const LAST_LIST = '/listas/ultima'
 /** Of some releases, as a page that was kept needs those of its own. */
 const MOST_ASSETS = 80
 const slowMs = 3_000
 
 const isList = (html: string, path: string): boolean => html.includes('<item-list ') || path === '/listas/'
+
+/** There is at most one: that of the account that signed in last. */
+async function findPageCache(): Promise<Cache | undefined> {
+  const name = (await caches.keys()).find(one => one.startsWith(PAGES))
+  return name === undefined ? undefined : caches.open(name)
+}
+
+async function findKeptPage(request: Request): Promise<Response | undefined> {
+  if (!request.url.endsWith(LAST_LIST)) return caches.match(request, { ignoreVary: true })
+  // A cache lists its keys in the order in which they were last written.
+  const kept = (await (await findPageCache())?.keys()) ?? []
+  const last = kept.filter(({ url }) => /\/(carrinho|listas\/\d+)\/$/.test(url)).pop()
+  return last && Response.redirect(last.url)
+}
 
 async function forgetPages(but = ''): Promise<void> {
   for (const name of await caches.keys()) if (name.startsWith(PAGES) && name !== but) await caches.delete(name)
@@ -62,6 +78,10 @@ async function askForPage(event: Lasting, request: Request | string): Promise<Re
   if (!answer) return undefined
   const address = typeof request === 'string' ? new URL(request, location.href).href : request.url
   if (isPage(answer)) event.waitUntil(keepPage(address, answer.clone()))
+  // The list was deleted, or is no longer shared with this account. A proxy's own 404 does not mean that.
+  if (answer.status === 404 && answer.headers.has('x-served-by')) {
+    event.waitUntil(findPageCache().then(cache => cache?.delete(address, { ignoreSearch: true, ignoreVary: true })))
+  }
   return answer
 }
 
@@ -73,7 +93,7 @@ async function pageFor(event: Fetch): Promise<Response> {
   // A server that cannot look says less than the list as it was.
   if (soon && !isAway(soon)) return soon
   return (
-    (await caches.match(event.request, { ignoreVary: true })) ||
+    (await findKeptPage(event.request)) ||
     (await asked) ||
     (await caches.match(OFFLINE, { ignoreVary: true })) ||
     fetch(event.request)

@@ -1,10 +1,12 @@
 import assert from 'node:assert/strict'
 import { describe, type TestContext, test } from 'node:test'
 import type { Page } from 'playwright-core'
+import { join } from '../helper/invitations.ts'
 import { eventually, photo, signedIn, tcpProxy } from '../helper.ts'
 import {
   amountButton,
   browserSite,
+  coveredElements,
   logIn,
   logOut,
   openList,
@@ -106,6 +108,93 @@ describe('without a signal', suiteOptions, () => {
       '✓ pilhas 1',
       '✓ Leite 5 · Mercado'
     ])
+  })
+
+  test('a panel that was closed stays closed, and the rows can still be ticked', async t => {
+    const { page, way } = await openOnce(t)
+    await way.cut()
+    await pressInPanel(page, 'Sal', 'list.more')
+    await page.keyboard.press('Escape')
+    await tickBox(page, 'Leite').check()
+    await page.locator('.done li').waitFor()
+    assert.equal(await page.locator('.panel').count(), 0)
+    await tickBox(page, 'Ovos').check()
+  })
+
+  test('the editor shows its whole line on a phone, and covers none of its buttons', async t => {
+    const { page } = await openList(t, site, { items, losesConnections: true, viewport: { width: 360, height: 740 } })
+    await quickField(page).focus()
+    await page.locator('quick-hints:defined').waitFor({ state: 'attached' })
+    await page.context().setOffline(true)
+    await amountButton(page, 'Leite').click()
+    await page.locator('.panel a').click()
+    assert.ok(await page.locator('.editor > input').evaluate(field => field.scrollWidth <= field.clientWidth))
+    assert.deepEqual(await coveredElements(page, '.editor > *'), [])
+  })
+
+  test('an empty field is refused at once, and does not wait to be sent', async t => {
+    const { page, way } = await openOnce(t)
+    await way.cut()
+    await add(page, ' ')
+    await page.locator('#e-entry').getByText(say('field.required')).waitFor()
+    await seeNothingWaits(page)
+  })
+
+  test('the first item of an empty list can be counted up, and goes to the basket', async t => {
+    const { page, client } = await openList(t, site, { losesConnections: true })
+    await page.context().setOffline(true)
+    await add(page, 'pilhas')
+    await pressInPanel(page, 'pilhas', 'list.more')
+    await page.keyboard.press('Escape')
+    await tickBox(page, 'pilhas').check()
+    await page.locator('.done li').waitFor()
+    await page.context().setOffline(false)
+    await seeSaved(client, ['✓ 2 pilhas'])
+  })
+
+  /** Joins somebody else's list, and opens it until the worker has kept it. */
+  async function openJoined(t: TestContext) {
+    const opened = await openOnce(t)
+    const owner = await signedIn(t, site.server)
+    await owner.addItem({ tipo: 'Chá' })
+    const base = await join(owner, opened.client)
+    const isKept = () => opened.page.evaluate(`caches.match('${base}/').then(Boolean)`)
+    await opened.page.goto(`${base}/`)
+    await eventually(async () => assert.ok(await isKept()))
+    return { ...opened, base, isKept }
+  }
+
+  test('the icon on the home screen opens the list that was open last, as it does with a signal', async t => {
+    const { page, client, way, base } = await openJoined(t)
+    const manifest = await client.get((await page.locator('link[rel="manifest"]').getAttribute('href')) ?? '')
+    const start: string = JSON.parse(manifest.text).start_url
+    await page.goto(start)
+    assert.equal(new URL(page.url()).pathname, `${base}/`)
+    await way.cut()
+    await page.goto(start)
+    await seeList(page, ['5 Chá Mercado'])
+  })
+
+  test('a list that was found to be gone is no longer kept', async t => {
+    const { page, client, base, isKept } = await openJoined(t)
+    await client.get(`${base}/partilhar`)
+    await client.post(`${base}/partilhar/sair`, {})
+    await page.getByRole('link', { name: say('error.lists') }).waitFor()
+    await eventually(async () => assert.equal(await isKept(), false))
+  })
+
+  test('the field is emptied also when another tab sends what was written', async t => {
+    const { page, client } = await openList(t, site, { items })
+    const other = await page.context().newPage()
+    await other.goto('/carrinho/')
+    // The other tab is still sending its tick, and so sends the next entry, too.
+    await other.route('**/marcar', async route => {
+      await add(page, 'pilhas')
+      await route.continue()
+    })
+    await tickBox(other, 'Leite').click()
+    await seeSaved(client, ['5 Ovos', '5 Pão', '5 Sal', '✓ 5 Leite', '1 pilhas'])
+    await eventually(async () => assert.equal(await quickField(page).inputValue(), ''))
   })
 
   test('what still waits can be taken back', async t => {

@@ -76,6 +76,7 @@ class AddItem extends HTMLElement {
     if (!outbox.hasRoom()) return this.showState(say('list.js.tooMany'), true)
     const { csrf_token: _, operation: __, ...fields } = fieldsOf(this.form)
     const { entry: text = '' } = fields
+    if (!text.trim()) return void this.showErrors({ entry: say('field.required') })
     const rows = this.querySelector('quick-hints')?.rows ?? linesOf(text)
     const entry = newEntry({ ...list.origin, action: '', fields, name: linesOf(text)[0]?.type ?? '', rows })
     this.setSending(true)
@@ -93,13 +94,12 @@ class AddItem extends HTMLElement {
       list.changes.tellWaiting(entry)
     })
     if (!isSafe) goOn()
-    if (!outcome) return list.refresh()
-    const { ok, json } = outcome
-    if (ok) {
+    if (!outcome || outcome.ok) {
       if (!isSafe) this.empty()
-      return this.tell(list, json)
+      return outcome ? this.tell(list, outcome.json) : list.refresh()
     }
     if (isSafe) return
+    const { json } = outcome
     const isShown = this.showErrors((json.fields ?? {}) as Record<string, string>)
     this.showState(isShown ? '' : String(json.message ?? say('list.js.failed')), true)
   }

@@ -63,7 +63,7 @@ const effects: Record<string, (list: ParentNode, entry: Shown) => void> = {
     items.setAttribute('translate', 'no')
     items.append(...news)
     section.append(make('h2', 'shop', say('list.js.unsent')), items)
-    const home = list.querySelector('#items') ?? (list as Element)
+    const home = list.querySelector('#items') ?? list
     home.querySelector('#empty')?.remove()
     home.insertBefore(section, home.querySelector('section'))
   }
@@ -81,8 +81,8 @@ export function showEntries(list: ParentNode, entries: readonly Shown[]): void {
 export function fillBasket(list: ParentNode, entries: readonly Shown[]): void {
   const ticked = entries.flatMap(({ action, fields }) => (action === 'marcar' ? (fields.done ?? []) : []))
   const rows = ticked.flatMap(id => rowsOf(list, id)).filter(row => boxIn(row)?.checked && !row.closest('.done'))
-  const home = list.querySelector('#items')
-  if (rows.length === 0 || !home) return
+  const home = list.querySelector('#items') ?? list
+  if (rows.length === 0) return
   if (!home.querySelector('.done')) {
     const basket = make('section', 'basket')
     const head = make('div', 'head')

@@ -31,7 +31,7 @@ export class ItemList extends HTMLElement {
   readonly changes = new ListChanges(this)
   private readonly panel = new ItemPanel(this, this.changes)
   /** The page as a server made it last, before anything was done on it. */
-  private served?: string
+  private served = ''
   /** The keys of what was done since, as far as it is shown. */
   private applied = new Set<string>()
   /** How much of what had waited was sent, as far as the list was fetched after it. */
@@ -50,6 +50,7 @@ export class ItemList extends HTMLElement {
   private movedAt = Number.NEGATIVE_INFINITY
 
   connectedCallback(): void {
+    this.served = this.outerHTML
     // With scripts the boxes of the rows are saved by themselves, and need not be sent along by what is around them.
     for (const control of document.querySelectorAll('[form="items"]')) {
       for (const name of ['form', 'formaction']) control.removeAttribute(name)
@@ -275,7 +276,6 @@ export class ItemList extends HTMLElement {
   readonly showOutbox = (): void => {
     const entries = outbox.shownOn(this.base, this.version)
     const news = entries.filter(entry => isShown(entry) && !this.applied.has(entry.key))
-    if (news.length > 0) this.served ??= this.outerHTML
     for (const { key } of news) this.applied.add(key)
     showEntries(this, news)
     markWaiting(this, entries)
@@ -285,8 +285,8 @@ export class ItemList extends HTMLElement {
 
   /** Shows the server's latest page again, without what was taken back. */
   async redraw(): Promise<void> {
-    const { served } = this
-    if (served) this.show(parsePage(served), await this.morph())
+    const morph = await this.morph()
+    this.show(parsePage(this.served), morph)
   }
 
   private morph() {
