@@ -11,8 +11,6 @@ import { toast } from './toast-region.ts'
 /** Sooner, nobody has to be told that it takes time. */
 const slowMs = 400
 
-type TypedField = HTMLInputElement | HTMLTextAreaElement
-
 /** As they are shown where nothing can read them yet. */
 const linesOf = (text: string): NewRow[] =>
   text
@@ -29,12 +27,8 @@ class AddItem extends HTMLElement {
       event.preventDefault()
       void this.send()
     })
-    this.addEventListener('keydown', this.sendByKey)
+    this.field.addEventListener('keydown', this.sendByKey)
     this.addEventListener('click', this.takeAlong)
-  }
-
-  disconnectedCallback(): void {
-    this.removeEventListener('keydown', this.sendByKey)
   }
 
   private get form(): HTMLFormElement {
@@ -45,14 +39,14 @@ class AddItem extends HTMLElement {
     return get(this, '.send')
   }
 
-  private get inputs(): NodeListOf<TypedField> {
-    return this.querySelectorAll<TypedField>('.field input, .field textarea')
+  private get field(): HTMLTextAreaElement {
+    return get(this, 'textarea')
   }
 
   /** To the page with a field for each thing goes what was written here. */
   private readonly takeAlong = ({ target }: Event): void => {
     const link = (target as Element).closest<HTMLAnchorElement>('.fields a')
-    const text = this.inputs[0]?.value ?? ''
+    const text = this.field.value
     if (!link || !text) return
     const url = new URL(link.href)
     url.searchParams.set('entry', text)
@@ -61,8 +55,7 @@ class AddItem extends HTMLElement {
 
   /** Where a telephone's key says "send" it does, also in a field of several lines; with Shift it begins another line. */
   private readonly sendByKey = (event: KeyboardEvent): void => {
-    const { target, key, repeat } = event
-    if (!(target instanceof HTMLTextAreaElement) || target.enterKeyHint !== 'send') return
+    const { key, repeat } = event
     if (key !== 'Enter' || isComposing(event) || event.shiftKey || event.altKey || event.ctrlKey || event.metaKey)
       return
     event.preventDefault()
@@ -76,7 +69,7 @@ class AddItem extends HTMLElement {
     if (!outbox.hasRoom()) return this.showState(say('list.js.tooMany'), true)
     const { csrf_token: _, operation: __, ...fields } = fieldsOf(this.form)
     const { entry: text = '' } = fields
-    if (!text.trim()) return void this.showErrors({ entry: say('field.required') })
+    if (!text.trim()) return this.showError(say('field.required'))
     const rows = this.querySelector('quick-hints')?.rows ?? linesOf(text)
     const entry = newEntry({ ...list.origin, action: '', fields, name: linesOf(text)[0]?.type ?? '', rows })
     this.setSending(true)
@@ -100,15 +93,16 @@ class AddItem extends HTMLElement {
     }
     if (isSafe) return
     const { json } = outcome
-    const isShown = this.showErrors((json.fields ?? {}) as Record<string, string>)
-    this.showState(isShown ? '' : String(json.message ?? say('list.js.failed')), true)
+    const { entry: error = '' } = (json.fields ?? {}) as Record<string, string>
+    this.showError(error)
+    this.showState(error ? '' : String(json.message ?? say('list.js.failed')), true)
   }
 
   private empty(): void {
-    this.showErrors({})
+    this.showError('')
     this.showState('')
     this.form.reset()
-    this.inputs[0]?.focus()
+    this.field.focus()
     this.dispatchEvent(new CustomEvent('item-added', { bubbles: true }))
   }
 
@@ -126,32 +120,22 @@ class AddItem extends HTMLElement {
   private setSending(isSending: boolean): void {
     this.isSending = isSending
     this.sendButton.setAttribute('aria-disabled', String(isSending))
-    for (const input of this.inputs) input.readOnly = isSending
+    this.field.readOnly = isSending
   }
 
   private showState(text: string, isWrong = false): void {
     get(this, '.state').replaceChildren(...(text ? [make('p', isWrong ? 'wrong' : '', text)] : []))
   }
 
-  /** True if there was something to show, at its field. */
-  private showErrors(errors: Record<string, string>): boolean {
+  /** Shows an error at the field; an empty text removes it. */
+  private showError(text: string): void {
     this.querySelector('.summary')?.remove()
-    const wrong = [...this.inputs].filter(input => errors[input.name])
-    for (const input of this.inputs) {
-      const isWrong = wrong.includes(input)
-      const error = get(this, `#e-${input.name}`)
-      error.textContent = errors[input.name] ?? ''
-      const told = [this.querySelector(`#h-${input.name}`), isWrong && error].flatMap(it => (it ? it.id : []))
-      for (const [name, value] of [
-        ['aria-invalid', isWrong ? 'true' : ''],
-        ['aria-describedby', told.join(' ')]
-      ] as const) {
-        if (value) input.setAttribute(name, value)
-        else input.removeAttribute(name)
-      }
+    get(this, '#e-entry').textContent = text
+    for (const [name, value] of Object.entries({ 'aria-invalid': 'true', 'aria-describedby': 'e-entry' })) {
+      if (text) this.field.setAttribute(name, value)
+      else this.field.removeAttribute(name)
     }
-    wrong[0]?.focus()
-    return wrong.length > 0
+    if (text) this.field.focus()
   }
 }
 

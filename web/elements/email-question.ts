@@ -1,5 +1,5 @@
 import { doubtOf, type EmailDoubt } from '../../src/accounts/email-doubt.ts'
-import { get, make } from '../shared/dom.ts'
+import { get, make, makeButton } from '../shared/dom.ts'
 import { say } from '../shared/texts.ts'
 
 /** Below an email: asks about one that looks mistyped before its form is sent, with a button for each answer. */
@@ -23,14 +23,12 @@ class EmailQuestion extends HTMLElement {
       meant === undefined ? say('email.incomplete', { email }) : say('email.meant', { email: meant })
     const answers = make('p', 'actions')
     for (const answer of meant === undefined ? [email] : [meant, email]) {
-      const button = make('button', 'second', say('email.use', { email: answer }))
-      button.type = 'button'
-      button.setAttribute('aria-describedby', question.id)
-      button.addEventListener('click', () => {
+      const button = makeButton('second', say('email.use', { email: answer }), () => {
         input.value = answer
         // Not by a button that would have the server ask again.
         form.submit()
       })
+      button.setAttribute('aria-describedby', question.id)
       answers.append(button)
     }
     this.replaceChildren(answers)

@@ -3,7 +3,7 @@
 import { type Entry, idOfNew, isNew, itemsOf } from '../outbox/entry.ts'
 import { make, setText } from '../shared/dom.ts'
 import { say } from '../shared/texts.ts'
-import { amountIn, boxIn, mark, newRow, readAmount, rowsOf, showAmount } from './item-rows.ts'
+import { amountIn, boxIn, markDeleted, newRow, readAmount, rowsOf, showAmount } from './item-rows.ts'
 
 /** With its number, if a server did it already. */
 type Shown = Entry & { version?: number }
@@ -19,7 +19,7 @@ function setTick(list: ParentNode, id: string, isTicked: boolean, { key, version
 
 function takeOff(list: ParentNode, id: string, { version }: Shown): void {
   for (const row of rowsOf(list, id)) {
-    mark(row, true)
+    markDeleted(row)
     row.classList.toggle('gone', version !== undefined)
   }
 }

@@ -2,25 +2,23 @@ import { asEntry } from '../../src/lists/as-text.ts'
 import { formatQuantity } from '../../src/lists/quantity.ts'
 import { readEntries } from '../../src/lists/quick-entry/entries.ts'
 import { isComposing } from '../shared/composing.ts'
-import { make } from '../shared/dom.ts'
+import { make, makeButton } from '../shared/dom.ts'
 import { shrink } from '../shared/shrink.ts'
-import { languageOfPage, say } from '../shared/texts.ts'
+import { languageCode, say } from '../shared/texts.ts'
 import { readAmount, rowsOf, typeIn } from './item-rows.ts'
 
-type Language = Parameters<typeof formatQuantity>[1]
 type Save = (fields: Record<string, string>, file?: { name: string; content: Blob }) => void
 
 /** By the names of the fields on an item's page. Its note is not in a row, and stays as it is. */
-const fieldsOf = (name: string, thousandths: number, unit: string, shop: string, language: Language) => ({
+const fieldsOf = (name: string, thousandths: number, unit: string, shop: string) => ({
   product_type: name,
-  quantity: formatQuantity(thousandths, language),
+  quantity: formatQuantity(thousandths, languageCode()),
   unit,
   local: shop
 })
 
 /** In the place of an item's page, which needs a connection: the item as one writes it, and a picture of it. */
 export function showEditor(panel: Element, row: Element, save: Save): void {
-  const language = languageOfPage().slice(0, 2) as Language
   const { thousandths, unit } = readAmount(row)
   const name = typeIn(row)
   // What can be bought in several shops has a row in each, and what is in the basket is under none.
@@ -31,24 +29,22 @@ export function showEditor(panel: Element, row: Element, save: Save): void {
 
   const editor = make('div', 'editor')
   const field = Object.assign(make('input'), {
-    value: asEntry({ name, thousandths, unit, shop, note: '', done: false }, language)
+    value: asEntry({ name, thousandths, unit, shop, note: '', done: false }, languageCode())
   })
   field.setAttribute('aria-label', say('list.edit'))
-  const button = Object.assign(make('button', '', say('item.save')), { type: 'button' })
   const label = make('label', 'button second', say('pictures.add'))
   const photo = Object.assign(make('input', 'unseen'), { type: 'file', accept: 'image/*' })
   label.append(photo)
-  editor.append(field, button, label)
 
   const saveLine = () => {
     const read = readEntries(field.value)
     const [entry] = read.ok ? read.entries : []
     if (!entry) return field.focus()
-    const seen = Object.entries(fieldsOf(name, thousandths, unit, shop, language))
-    const now = fieldsOf(entry.name, entry.thousandths, entry.unit, isInOneShop ? entry.shop : '', language)
+    const seen = Object.entries(fieldsOf(name, thousandths, unit, shop))
+    const now = fieldsOf(entry.name, entry.thousandths, entry.unit, isInOneShop ? entry.shop : '')
     save({ ...now, ...Object.fromEntries(seen.map(([key, value]) => [`seen_${key}`, value])) })
   }
-  button.addEventListener('click', saveLine)
+  editor.append(field, makeButton('', say('item.save'), saveLine), label)
   field.addEventListener('keydown', event => {
     if (event.key !== 'Enter' || isComposing(event)) return
     // It would press the first button of the list.

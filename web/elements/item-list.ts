@@ -83,13 +83,6 @@ export class ItemList extends HTMLElement {
     }
   }
 
-  disconnectedCallback(): void {
-    for (const end of ['pointerup', 'pointercancel']) removeEventListener(end, this.letGo)
-    document.removeEventListener('input', this.goElsewhere)
-    this.panel.disconnect()
-    clearTimeout(this.timer)
-  }
-
   /** The list is at this version, whoever changed it. What this page did itself it shows already. */
   hear({ list, version }: ListVersion): void {
     const own = this.number

@@ -30,11 +30,6 @@ export class ItemPanel {
     document.addEventListener('keydown', this.onKey)
   }
 
-  disconnect(): void {
-    for (const gone of ['click', 'focusin']) document.removeEventListener(gone, this.onElsewhere, true)
-    document.removeEventListener('keydown', this.onKey)
-  }
-
   /** By the button with a row's quantity; a second press closes it. */
   toggle(row: Element): void {
     const wasHere = this.row === row

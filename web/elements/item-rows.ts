@@ -2,9 +2,7 @@
 
 import { amountBeside, ONE, thousandthsOf } from '../../src/lists/quantity.ts'
 import { make } from '../shared/dom.ts'
-import { languageOfPage, say } from '../shared/texts.ts'
-
-type Language = Parameters<typeof amountBeside>[2]
+import { languageCode, say } from '../shared/texts.ts'
 
 /** What may be bought in several shops has a row in each. */
 export const rowsOf = (list: ParentNode, id: string): Element[] =>
@@ -29,7 +27,7 @@ export function readAmount(row: Element | undefined): { thousandths: number; uni
 
 export function showAmount(row: Element, thousandths: number): void {
   const { unit } = readAmount(row)
-  const amount = amountBeside(thousandths, unit, languageOfPage().slice(0, 2) as Language)
+  const amount = amountBeside(thousandths, unit, languageCode())
   const label = amount ? `${typeIn(row)}, ${amount}` : typeIn(row)
   const button = amountIn(row)
   if (!button) return
@@ -39,10 +37,9 @@ export function showAmount(row: Element, thousandths: number): void {
   boxIn(row)?.setAttribute('aria-label', label)
 }
 
-/** @param isGoing it is being deleted */
-export function mark(row: Element, isGoing: boolean): void {
-  row.classList.toggle('going', isGoing)
-  for (const control of [boxIn(row), amountIn(row)]) control?.setAttribute('aria-disabled', String(isGoing))
+export function markDeleted(row: Element): void {
+  row.classList.add('going')
+  for (const control of [boxIn(row), amountIn(row)]) control?.setAttribute('aria-disabled', 'true')
 }
 
 /** The box after that of a row which goes, or before it where it is the last. */

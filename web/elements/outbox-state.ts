@@ -1,6 +1,6 @@
 import type { Entry } from '../outbox/entry.ts'
 import { onOutboxChange, outbox } from '../outbox/page.ts'
-import { get, make, setText } from '../shared/dom.ts'
+import { get, make, makeButton, setText } from '../shared/dom.ts'
 import { languageOfPage, say } from '../shared/texts.ts'
 import type { ItemList } from './item-list.ts'
 
@@ -68,11 +68,7 @@ class OutboxState extends HTMLElement {
 }
 
 function withButtons(line: HTMLElement, ...buttons: Button[]): HTMLElement {
-  for (const [text, act] of buttons) {
-    const button = Object.assign(make('button', 'second', say(text)), { type: 'button' })
-    button.addEventListener('click', () => void act())
-    line.append(' ', button)
-  }
+  for (const [text, act] of buttons) line.append(' ', makeButton('second', say(text), act))
   return line
 }
 

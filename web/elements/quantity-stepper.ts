@@ -1,4 +1,5 @@
 import { isComposing } from '../shared/composing.ts'
+import { makeButton } from '../shared/dom.ts'
 
 /** Around the field of a quantity: buttons for thumbs, and the arrow keys, between its limits. */
 class QuantityStepper extends HTMLElement {
@@ -26,11 +27,10 @@ class QuantityStepper extends HTMLElement {
 
   /** Not reached by keyboard or screen reader, which have the field itself. */
   private button(by: number, sign: string): HTMLButtonElement {
-    const button = document.createElement('button')
-    Object.assign(button, { type: 'button', className: 'step', textContent: sign, tabIndex: -1 })
+    const button = makeButton('step', sign, () => this.step(by))
+    button.tabIndex = -1
     button.dataset.step = String(by)
     button.setAttribute('aria-hidden', 'true')
-    button.addEventListener('click', () => this.step(by))
     return button
   }
 }

@@ -7,8 +7,8 @@ import { fold } from '../../src/text.ts'
 import type { NewRow } from '../outbox/entry.ts'
 import { accountOfPage } from '../shared/account.ts'
 import { askOnce, readJson } from '../shared/ask.ts'
-import { get, make } from '../shared/dom.ts'
-import { languageOfPage, say } from '../shared/texts.ts'
+import { get, make, makeButton } from '../shared/dom.ts'
+import { languageCode, say } from '../shared/texts.ts'
 
 const afterMs = 120
 const withinMs = 3_000
@@ -20,8 +20,6 @@ interface Suggestion {
   quantity: number
   unit: string
 }
-
-type Language = 'pt' | 'en' | 'es'
 
 /** Below the field in which items are written: how it is understood, and what is usually bought under such a name. */
 class QuickHints extends HTMLElement {
@@ -36,21 +34,12 @@ class QuickHints extends HTMLElement {
     if (this.input.value) this.look()
   }
 
-  disconnectedCallback(): void {
-    clearTimeout(this.timer)
-    document.removeEventListener('item-added', this.clear)
-  }
-
   private get input(): HTMLTextAreaElement {
     return get(this.closest('form') ?? document, 'textarea')
   }
 
   private get hasLines(): boolean {
     return /\n/.test(this.input.value.trim())
-  }
-
-  private get language(): Language {
-    return languageOfPage().slice(0, 2) as Language
   }
 
   private read(): Entries {
@@ -72,7 +61,7 @@ class QuickHints extends HTMLElement {
     if (!read.ok) return undefined
     return read.entries.map(({ name, thousandths, unit }) => ({
       type: name,
-      amount: amountBeside(thousandths, unit, this.language)
+      amount: amountBeside(thousandths, unit, languageCode())
     }))
   }
 
@@ -101,7 +90,7 @@ class QuickHints extends HTMLElement {
       read.left.length > 0 ? [make('p', 'understood', say('list.js.left', { texts: read.left.join(' · ') }))] : []
     if (read.entries.length > 1 && !this.hasLines) {
       const things = read.entries.map(({ name, thousandths, unit, shop }) => {
-        const amount = amountBeside(thousandths, unit, this.language)
+        const amount = amountBeside(thousandths, unit, languageCode())
         return [amount, name, shop && `@${shop}`].filter(Boolean).join(' ')
       })
       const line = make('p', 'understood', things.join(' · '))
@@ -117,7 +106,7 @@ class QuickHints extends HTMLElement {
     if (!entry || !(entry.said.quantity || entry.said.shop || entry.done)) return left
     const line = make('p', 'understood')
     line.setAttribute('translate', 'no')
-    const amount = amountBeside(entry.thousandths, entry.unit, this.language)
+    const amount = amountBeside(entry.thousandths, entry.unit, languageCode())
     line.append(make('b', '', entry.name), ' ', make('span', '', amount))
     for (const part of [entry.shop, entry.done ? say('list.basket') : '']) {
       if (part) line.append(' ', make('span', 'at', part))
@@ -150,12 +139,10 @@ class QuickHints extends HTMLElement {
   private chip({ name, shop, quantity, unit }: Suggestion, { said, ...written }: Entry, text: string): HTMLLIElement {
     const isSaid = said.quantity && !fold(name).startsWith(fold(text) || ' ')
     const item = { ...written, name, shop, ...(isSaid ? {} : { thousandths: quantity * ONE, unit }) }
-    const amount = amountBeside(item.thousandths, item.unit, this.language)
-    const button = make('button', 'chip', name)
-    button.type = 'button'
+    const amount = amountBeside(item.thousandths, item.unit, languageCode())
+    const button = makeButton('chip', name, () => this.take(asEntry(item, languageCode())))
     const rest = [amount, shop].filter(Boolean).join(' · ')
     if (rest) button.append(' ', make('small', '', rest))
-    button.addEventListener('click', () => this.take(asEntry(item, this.language)))
     const row = make('li')
     row.append(button)
     return row

@@ -1,4 +1,4 @@
-import { make, setText } from '../shared/dom.ts'
+import { make, makeButton, setText } from '../shared/dom.ts'
 import { say } from '../shared/texts.ts'
 
 /** Around a text: buttons that copy it and, where the device can, hand it to another app. */
@@ -12,22 +12,15 @@ class ShareText extends HTMLElement {
     if (typeof navigator.share === 'function') {
       const share = () => navigator.share({ title: this.title, text: area.value })
       // Who changes their mind has shared nothing, and knows it.
-      actions.append(this.button('text.js.share', () => void share().catch(() => {})))
+      actions.append(makeButton('', say('text.js.share'), () => void share().catch(() => {})))
     }
     const copy = () =>
       copyText(area).then(
         () => setText(said, say('text.js.copied')),
         () => setText(said, say('text.js.notCopied'))
       )
-    actions.append(this.button('text.js.copy', () => void copy()))
+    actions.append(makeButton('', say('text.js.copy'), () => void copy()))
     this.append(actions, said)
-  }
-
-  private button(text: 'text.js.share' | 'text.js.copy', act: () => void): HTMLButtonElement {
-    const button = make('button', '', say(text))
-    button.type = 'button'
-    button.addEventListener('click', act)
-    return button
   }
 }
 

@@ -1,5 +1,5 @@
 import { isComposing } from '../shared/composing.ts'
-import { get, make } from '../shared/dom.ts'
+import { get, make, makeButton } from '../shared/dom.ts'
 import { say } from '../shared/texts.ts'
 
 const shownMs = 8_000
@@ -59,9 +59,7 @@ class ToastRegion extends HTMLElement {
   }
 
   private button(className: string, text: string, act: () => Promise<void>): HTMLButtonElement {
-    const button = make('button', className, text)
-    button.type = 'button'
-    button.addEventListener('click', () => {
+    const button = makeButton(className, text, () => {
       button.setAttribute('aria-disabled', 'true')
       void act()
     })

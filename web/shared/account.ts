@@ -18,15 +18,8 @@ const leaving = { login: '', at: Number.NEGATIVE_INFINITY }
  */
 export function signIn(isKept?: boolean): void {
   let here = location.pathname + location.search
-  // A quantity alone is there from the beginning.
-  const isFilled = (form: HTMLFormElement) =>
-    Array.from(
-      form.querySelectorAll<HTMLInputElement | HTMLTextAreaElement>(
-        '.field input:not([inputmode="decimal"]), .field textarea'
-      )
-    ).some(input => input.value)
-  const form = Array.from(document.querySelectorAll<HTMLFormElement>('add-item form')).find(isFilled)
-  if (form) {
+  const form = document.querySelector<HTMLFormElement>('add-item form')
+  if (form?.querySelector('textarea')?.value) {
     here = `${form.getAttribute('action')}?`
     for (const [name, value] of Object.entries(fieldsOf(form))) {
       const longer = `${here}${here.endsWith('?') ? '' : '&'}${new URLSearchParams({ [name]: value })}`

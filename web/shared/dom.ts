@@ -6,6 +6,13 @@ export function make<Tag extends keyof HTMLElementTagNameMap>(
   return Object.assign(document.createElement(tag), { className, textContent: text })
 }
 
+/** A button that submits no form. */
+export function makeButton(className: string, text: string, onClick: () => void): HTMLButtonElement {
+  const button = Object.assign(make('button', className, text), { type: 'button' })
+  button.addEventListener('click', onClick)
+  return button
+}
+
 /** Only where it differs, so that a screen reader is not told again, nor the page laid out anew. */
 export function setText(element: Element | null, text: string): void {
   if (element && element.textContent !== text) element.textContent = text

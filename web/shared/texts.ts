@@ -6,6 +6,9 @@ export type MessageKey = keyof typeof pt
 /** That of the page's texts. `<html lang>` tells another one where the browser translates the page. */
 export const languageOfPage = (): string => document.body.dataset.lang ?? 'pt'
 
+/** The same without its region: `pt` for `pt-PT`. */
+export const languageCode = () => languageOfPage().slice(0, 2) as 'pt' | 'en' | 'es'
+
 let texts: Partial<Record<MessageKey, string>> | undefined
 
 /** The page's own texts, which it carries in its language, with their `{…}` left in. */
