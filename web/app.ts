@@ -1,5 +1,4 @@
-// On every page: what the list needs at the first tap, and the page of an outage. All of it works without this file: it spares
-// reloads, and keeps trying when a server does not answer.
+// Loaded on every page. All pages work without it: it avoids reloads, and retries when no server answers.
 
 import './elements/toast-region.ts'
 import { restoreDraft } from './elements/draft.ts'
@@ -26,7 +25,7 @@ function hasEarlier(): boolean {
 if (hasEarlier()) import('./earlier.ts').then(({ takeOverEarlier }) => takeOverEarlier()).then(startOutbox, startOutbox)
 else startOutbox()
 
-/** Once; where it cannot be had, the list goes without. */
+/** Fetched once. If that fails, the list replaces its rows instead of morphing them. */
 let fetched: Promise<Partial<typeof import('./morph.ts')>> | undefined
 const fetchMorph = () => {
   fetched ??= import('./morph.ts').catch(() => ({}))
@@ -43,7 +42,7 @@ if (list) {
           () => list.number,
           news => list.hear(news)
         )
-        // What is needed later is to be there without a signal, too.
+        // Fetches the remaining scripts now, so that the service worker caches them.
         if (await keepListsHere()) await Promise.all([fetchMorph(), fetchHints()])
       })
       .catch(() => {})
@@ -58,6 +57,6 @@ entry?.addEventListener('focus', fetchHints, { once: true })
 const lookForText = () => {
   if (entry && (entry.value || entry === document.activeElement)) void fetchHints()
 }
-// Somebody may be at it before this runs; what was typed before Back is there again only when the page is.
+// The field may be in use before this runs. After Back, the browser restores its text only by `pageshow`.
 lookForText()
 addEventListener('pageshow', lookForText)

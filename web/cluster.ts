@@ -8,5 +8,5 @@ import './cluster/slow-nodes.ts'
 import './cluster/fault-list.ts'
 import './cluster/session-panel.ts'
 import './cluster/ledger-panel.ts'
-// Last: it puts the others to work.
+// Last, as it calls the other elements as soon as it is defined.
 import './cluster/cluster-watch.ts'

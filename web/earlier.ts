@@ -1,11 +1,11 @@
-// Fetched where a page of an earlier release left something in this tab.
+// Loaded only if a page of release 0.3 left unsent changes in this tab's sessionStorage.
 
 import { newEntry } from './outbox/entry.ts'
 import { addEntry } from './outbox/storage.ts'
 
 const PREFIX = 'carrinho-kept-'
 
-/** Takes over what pages of release 0.3 left in this tab: an address and a JSON body for each. */
+/** Moves those changes, each a URL and a JSON body, into the outbox. */
 export async function takeOverEarlier(): Promise<void> {
   for (const name of Object.keys(sessionStorage).filter(one => one.startsWith(PREFIX))) {
     const left = sessionStorage.getItem(name)
@@ -13,7 +13,7 @@ export async function takeOverEarlier(): Promise<void> {
     for (const { url, text, at } of parse(left)) {
       const { operation, ...body } = JSON.parse(text)
       const [, list = '', action = ''] = /^(.*)\/(\w+)$/.exec(url) ?? []
-      // An empty list of ids was sent, too.
+      // A body may hold an empty array of ids, which makes no form field.
       const fields = Object.entries(body).flatMap(([key, value]) =>
         String(value) === '' ? [] : [[key, String(value)]]
       )

@@ -1,4 +1,4 @@
-// How what is being written is understood: fetched when somebody goes to the field.
+// The two users of the line parser, hints and the offline editor. Loaded when the field gets the focus.
 
 import './elements/quick-hints.ts'
 

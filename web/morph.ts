@@ -1,4 +1,4 @@
-// What the list becomes like the server's with: wanted after the first tap only, so fetched when the page is there.
+// Updates the list in place to match the server's HTML. Loaded late, as the first view does not need it.
 
 import { Idiomorph } from 'idiomorph'
 

@@ -1,5 +1,5 @@
-// The worker behind all pages of this site: keeps the lists as they were last shown, with their styles and scripts, and has them where
-// the site does not answer. What was done meanwhile it sends, once there is a connection, also when no page is open.
+// The service worker. It caches lists with their styles and scripts, and serves them when the site does not answer. It also
+// sends the outbox when the connection returns, even if no page is open.
 
 import { Outbox } from './outbox/outbox.ts'
 import { storedEntries } from './outbox/storage.ts'
@@ -13,20 +13,20 @@ interface Fetch extends Lasting {
   request: Request
   respondWith(answer: Promise<Response>): void
 }
-/** Of a worker's own objects what is used here: TypeScript knows either those of pages, or those of workers. */
+/** Typed by hand: one TypeScript project cannot use both the DOM's types and a worker's. */
 const worker = globalThis as unknown as {
   addEventListener<E extends Event>(type: string, act: (event: E) => void): void
   skipWaiting(): Promise<void>
   clients: { claim(): Promise<void> }
 }
 
-/** Of an account: it has the number of the account in its name. */
+/** The name of a page cache is this prefix and the account's id. */
 const PAGES = 'pages-'
 const ASSETS = 'assets'
 const OFFLINE = '/sem-ligacao'
 /** The manifest's `start_url`: the server redirects it to the list that was open last. */
 const LAST_LIST = '/listas/ultima'
-/** Of some releases, as a page that was kept needs those of its own. */
+/** Enough for several releases: a cached page needs the assets of its own release. */
 const MOST_ASSETS = 80
 const slowMs = 3_000
 
@@ -50,7 +50,7 @@ async function forgetPages(but = ''): Promise<void> {
   for (const name of await caches.keys()) if (name.startsWith(PAGES) && name !== but) await caches.delete(name)
 }
 
-/** Keeps a page if it is a list of whoever is signed in. Nothing of another account stays beside it. */
+/** Caches a page if it is a list, and deletes the pages of any other account. */
 async function keepPage(address: string, answer: Response): Promise<void> {
   const html = await answer.text()
   const [, account] = /<body[^>]* data-user="(\d+)"/.exec(html) ?? []
@@ -63,7 +63,7 @@ async function keepPage(address: string, answer: Response): Promise<void> {
   const saved = html.replace('<body ', `<body data-saved="${Date.now()}" `)
   const cache = await caches.open(name)
   await cache.put(address, new Response(saved, { headers }))
-  // A long list has several pages, and who has the first may go on to the next one without a signal, too.
+  // Caches the following pages of a long list, too.
   const next = /<a href="([^"]+)" rel="next"/.exec(html)?.[1]?.replace(/&amp;/g, '&')
   if (next === undefined || (await cache.match(next))) return
   const following = await fetch(next).catch(() => undefined)
@@ -87,10 +87,10 @@ async function askForPage(event: Lasting, request: Request | string): Promise<Re
 
 async function pageFor(event: Fetch): Promise<Response> {
   const asked = askForPage(event, event.request)
-  // It may come after the page that was kept, and is kept then.
+  // A late answer still updates the cache.
   event.waitUntil(asked)
   const soon = await Promise.race([asked, sleep(slowMs)])
-  // A server that cannot look says less than the list as it was.
+  // The cached list is more useful than a 503 page.
   if (soon && !isAway(soon)) return soon
   return (
     (await findKeptPage(event.request)) ||
@@ -100,12 +100,12 @@ async function pageFor(event: Fetch): Promise<Response> {
   )
 }
 
-/** Their names change with what is in them. */
+/** Cache first: an asset's name holds a hash of its content. */
 async function assetFor(request: Request): Promise<Response> {
   const kept = await caches.match(request, { ignoreVary: true })
   if (kept) return kept
   const answer = await fetch(request)
-  // Of another release there may be something else under that name, which nobody is to keep.
+  // A server of another release may answer with its own file, marked `no-store`.
   const isToKeep = answer.ok && answer.headers.get('cache-control') !== 'no-store'
   if (isToKeep) await keepAsset(request, answer.clone())
   return answer
@@ -118,11 +118,11 @@ async function keepAsset(request: Request | string, answer: Response): Promise<v
   for (const oldest of all.slice(0, -MOST_ASSETS)) await cache.delete(oldest)
 }
 
-/** The first page, and what it uses, came before there was a worker. */
+/** Caches the first page and its assets, which loaded before the worker was installed. */
 async function keepFirst(event: Lasting, page: string, assets: readonly string[]): Promise<void> {
   for (const address of assets) await assetFor(new Request(address))
   for (const address of [page, '/listas/']) await askForPage(event, address)
-  // For everybody on this device.
+  // Without cookies, as all accounts on this device share this page.
   const answer = await fetch(OFFLINE, { credentials: 'omit' })
   if (answer.ok) await keepAsset(OFFLINE, answer)
 }
@@ -158,7 +158,7 @@ worker.addEventListener<Fetch>('fetch', event => {
   if (request.method !== 'GET') return
   if (pathname.startsWith('/static/')) event.respondWith(assetFor(request))
   else if (request.mode === 'navigate') event.respondWith(pageFor(event))
-  // The list asks for its page itself, too, and waits for an answer.
+  // A list that refreshes itself updates the cache, and is never answered from it.
   else if (request.headers.get('accept') === 'text/html') {
     event.respondWith(askForPage(event, request).then(answer => answer ?? Response.error()))
   }

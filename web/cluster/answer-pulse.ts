@@ -6,7 +6,7 @@ interface Pulse {
   isPaused: boolean
   /** Since the last good answer; undefined before the first. */
   silentMs: number | undefined
-  /** As long a silence is one. */
+  /** A longer silence is shown as an outage. */
   slowMs: number
   good: number
   failed: number

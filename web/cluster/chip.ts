@@ -1,6 +1,6 @@
 import { make } from '../shared/dom.ts'
 
-/** A mark as a small picture; who reads the page with their ears hears the name beside it. */
+/** A mark as a badge. Screen readers skip it, and read the name beside it. */
 export function chip({ text, colour }: { text: string; colour: number | 'bad' }, isNode: boolean): HTMLElement {
   const element = make('span', isNode ? 'mark node' : 'mark', text)
   element.dataset.colour = String(colour)

@@ -8,7 +8,7 @@ import { type Identity, type Question, startAsking } from './questions.ts'
 
 /** Slower answers count as gaps: a person notices them. */
 const slowMs = 600
-/** Gaps that follow each other as closely are one fault. */
+/** Gaps less than this apart count as one fault. */
 const sameFaultMs = 1_500
 
 interface AskedQuestion extends Question {
@@ -141,7 +141,7 @@ class ClusterWatch extends HTMLElement {
     this.panel('ledger-panel').compareSoon(last)
   }
 
-  /** After an interruption. Not who answered: one that died while this browser was busy is missed after it. */
+  /** Resets the timing after an interruption. Who answered is remembered, so that a server that died meanwhile is noticed. */
   private forget(): void {
     this.panel('answer-strip').drop()
     for (const finder of [this.webGaps, this.databaseGaps]) finder.forget()

@@ -78,13 +78,13 @@ interface Change {
   name: string
 }
 
-/** A server is missed when it gave none of as many answers in a row. */
+/** A server counts as gone after this many answers in a row from others. */
 const missedAfter = 12
 const usualShare = 0.25
 
 /**
- * Tells from who answers, in order, that one has `gone`, which a good balancer hides, and that it is `back`. Only of
- * those that gave a good share of the answers before.
+ * Infers from the order of answers that a server is `gone` or `back`, which a balancer hides. Only servers that gave at
+ * least `usualShare` of the answers before are reported.
  */
 export function absenceFinder() {
   let names: string[] = []

@@ -1,4 +1,4 @@
-// What a writer was told, against what the list holds. No page and no network in here, so that tests load it too.
+// Compares acknowledged writes with the list. It uses no DOM or network, so that tests can import it.
 
 /** As `GET /carrinho/` tells programs. */
 export interface Row {
@@ -110,7 +110,7 @@ export function checkBook(book: Book, listRows: Row[]): Result {
   const there = new Set(rows.map(row => row.tipo))
   book.staleReads += book.missing.filter(name => there.has(name)).length
   book.missing = result.lost
-  // Should it come back, it is an item that nobody wrote.
+  // A forgotten item that comes back still counts as resurrected, as it is not in `added`.
   const settled = new Set(book.removed.filter(name => !there.has(name)))
   book.added = book.added.filter(name => !settled.has(name))
   book.removed = book.removed.filter(name => !settled.has(name))
@@ -133,7 +133,7 @@ export function isRemovalNext({ added, removed, totals }: Book): boolean {
   return added.length - removed.length > 0 && written % (added.length < enough ? 3 : 2) === 0
 }
 
-/** What may be removed next, the oldest first: not what should not be there, or removing it would hide that it was. */
+/** The rows to remove next, the oldest first. Unexpected rows stay, as evidence. */
 export const removableRows = (book: Book, listRows: Row[]): Row[] =>
   listRows
     .filter(({ tipo }) => book.added.includes(tipo) && !book.removed.includes(tipo))

@@ -7,7 +7,7 @@ export interface Session {
   email: string
 }
 
-/** Where the session was made, and how often somebody had to log in again, which is never as it should be. */
+/** Shows which server made the session, and how often a new login was needed, which should be never. */
 class SessionPanel extends HTMLElement {
   /** `session` is null where nobody is signed in. */
   show(session: Session | null, servedBy: string | undefined): void {

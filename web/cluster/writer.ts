@@ -24,7 +24,7 @@ const cleanEveryMs = 100
 const checkEveryMs = 5_000
 const askSessionEveryMs = 2_000
 
-/** Of accounts that this page makes: an address that can belong to nobody. */
+/** The reserved domain of the accounts that this page makes. */
 const domain = '@cluster.invalid'
 const isDemonstration = (session: Session): boolean => session.email.endsWith(domain)
 
@@ -130,7 +130,7 @@ export function createWriter({ canSignUp, changed, compared }: Options): Writer 
     tell()
   }
 
-  /** Whoever leaves an account of their own so that the ledger may have one does not lose a session of the ledger's. */
+  /** Counts a repeated login only if the lost session was the demonstration account's. */
   const noteSignedOut = () => {
     if (wasSignedIn && isOurs()) state.repeatedLogins += 1
     wasSignedIn = false

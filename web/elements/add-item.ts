@@ -8,10 +8,10 @@ import type { ItemList } from './item-list.ts'
 import type { Offered } from './list-changes.ts'
 import { toast } from './toast-region.ts'
 
-/** Sooner, nobody has to be told that it takes time. */
+/** After this long, the form shows that it is still sending. */
 const slowMs = 400
 
-/** As they are shown where nothing can read them yet. */
+/** One row for each line: the fallback while the line parser is not loaded. */
 const linesOf = (text: string): NewRow[] =>
   text
     .split('\n')
@@ -43,7 +43,7 @@ class AddItem extends HTMLElement {
     return get(this, 'textarea')
   }
 
-  /** To the page with a field for each thing goes what was written here. */
+  /** The link to the detailed form takes the typed text along. */
   private readonly takeAlong = ({ target }: Event): void => {
     const link = (target as Element).closest<HTMLAnchorElement>('.fields a')
     const text = this.field.value
@@ -53,7 +53,7 @@ class AddItem extends HTMLElement {
     link.href = url.href
   }
 
-  /** Where a telephone's key says "send" it does, also in a field of several lines; with Shift it begins another line. */
+  /** Enter sends, and Shift+Enter begins a new line. */
   private readonly sendByKey = (event: KeyboardEvent): void => {
     const { key, repeat } = event
     if (key !== 'Enter' || isComposing(event) || event.shiftKey || event.altKey || event.ctrlKey || event.metaKey)
@@ -80,7 +80,7 @@ class AddItem extends HTMLElement {
     }
     let isSafe = false
     const outcome = await outbox.note(entry, () => {
-      // It goes as soon as it can, and the next thing can be written.
+      // The outbox has the entry, so the field is free for the next one.
       isSafe = true
       goOn()
       this.empty()

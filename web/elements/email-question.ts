@@ -25,7 +25,7 @@ class EmailQuestion extends HTMLElement {
     for (const answer of meant === undefined ? [email] : [meant, email]) {
       const button = makeButton('second', say('email.use', { email: answer }), () => {
         input.value = answer
-        // Not by a button that would have the server ask again.
+        // `submit()` leaves out the button's `ask` field, so the server does not ask again.
         form.submit()
       })
       button.setAttribute('aria-describedby', question.id)

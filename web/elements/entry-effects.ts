@@ -1,11 +1,11 @@
-// What was done, shown on a list before a server's page has it: on the page that is seen, and on each that comes until then.
+// Optimistic updates: applies outbox entries to a list's HTML until the server's page includes them.
 
 import { type Entry, idOfNew, isNew, itemsOf } from '../outbox/entry.ts'
 import { make, setText } from '../shared/dom.ts'
 import { say } from '../shared/texts.ts'
 import { amountIn, boxIn, markDeleted, newRow, readAmount, rowsOf, showAmount } from './item-rows.ts'
 
-/** With its number, if a server did it already. */
+/** `version` is set once a server has confirmed the entry. */
 type Shown = Entry & { version?: number }
 
 function setTick(list: ParentNode, id: string, isTicked: boolean, { key, version }: Shown): void {
@@ -24,7 +24,7 @@ function takeOff(list: ParentNode, id: string, { version }: Shown): void {
   }
 }
 
-/** By the address that each is sent to, below that of its list. */
+/** Keyed by the first segment of an entry's `action`. */
 const effects: Record<string, (list: ParentNode, entry: Shown) => void> = {
   marcar(list, entry) {
     const { done, open } = entry.fields
@@ -41,7 +41,7 @@ const effects: Record<string, (list: ParentNode, entry: Shown) => void> = {
   limpar(list, entry) {
     for (const item of (entry.fields.was ?? '').split(',')) takeOff(list, item.replace(/:.*/, ''), entry)
   },
-  /** It stays where it is, also if it is for another shop now. */
+  /** An edited row stays in place, even if its shop changed. */
   artigo(list, { action, fields: { product_type: type, quantity = '', unit } }) {
     const [, id = ''] = action.split('/')
     if (!type) return
@@ -52,7 +52,7 @@ const effects: Record<string, (list: ParentNode, entry: Shown) => void> = {
       showAmount(row, readAmount(row).thousandths)
     }
   },
-  /** Above the others, until a server has read what was written, and put it where it belongs. */
+  /** New items go into a section at the top, until a server sorts them by shop. */
   ''(list, { key, rows = [] }) {
     const news = rows.map(({ type, amount }, place) => newRow(idOfNew(key, place), type, amount))
     const there = list.querySelector('.unsent ul')
@@ -69,7 +69,7 @@ const effects: Record<string, (list: ParentNode, entry: Shown) => void> = {
   }
 }
 
-/** What is added is read by a server first, unless there is none. */
+/** An addition is shown early only if it has to wait, as the server may read or merge it differently. */
 export const isShown = ({ action, hasWaited }: Shown): boolean => action !== '' || hasWaited === true
 
 export function showEntries(list: ParentNode, entries: readonly Shown[]): void {
@@ -77,7 +77,7 @@ export function showEntries(list: ParentNode, entries: readonly Shown[]): void {
   markWaiting(list, entries)
 }
 
-/** Puts what was ticked without a signal where a server would have it. */
+/** Moves rows that were ticked offline into the basket. */
 export function fillBasket(list: ParentNode, entries: readonly Shown[]): void {
   const ticked = entries.flatMap(({ action, fields }) => (action === 'marcar' ? (fields.done ?? []) : []))
   const rows = ticked.flatMap(id => rowsOf(list, id)).filter(row => boxIn(row)?.checked && !row.closest('.done'))
@@ -94,7 +94,7 @@ export function fillBasket(list: ParentNode, entries: readonly Shown[]): void {
   for (const section of home.querySelectorAll('section')) if (!section.querySelector('li')) section.remove()
 }
 
-/** Quietly, as everything works as usual. */
+/** Puts an arrow on the rows whose changes are waiting. */
 export function markWaiting(list: ParentNode, entries: readonly Shown[]): void {
   const waiting = new Set(entries.filter(({ hasWaited, version }) => hasWaited && !version).flatMap(itemsOf))
   for (const row of Array.from(list.querySelectorAll('[data-item]'))) {

@@ -9,7 +9,7 @@ import { readAmount, rowsOf, typeIn } from './item-rows.ts'
 
 type Save = (fields: Record<string, string>, file?: { name: string; content: Blob }) => void
 
-/** By the names of the fields on an item's page. Its note is not in a row, and stays as it is. */
+/** The fields of the item's form. The note is left out, and so stays unchanged. */
 const fieldsOf = (name: string, thousandths: number, unit: string, shop: string) => ({
   product_type: name,
   quantity: formatQuantity(thousandths, languageCode()),
@@ -17,7 +17,7 @@ const fieldsOf = (name: string, thousandths: number, unit: string, shop: string)
   local: shop
 })
 
-/** In the place of an item's page, which needs a connection: the item as one writes it, and a picture of it. */
+/** The offline stand-in for an item's page: edits the item as one line, or adds a picture. */
 export function showEditor(panel: Element, row: Element, save: Save): void {
   const { thousandths, unit } = readAmount(row)
   const name = typeIn(row)

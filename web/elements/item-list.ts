@@ -16,7 +16,7 @@ const withinMs = 10_000
 const refreshForMs = 60_000
 /** Nothing moves sooner after a tap: who goes down the list must not tick the wrong thing. */
 const quietMs = 3_000
-/** A finger that comes down so soon after rows have moved was on its way to another one. */
+/** A tap this soon after rows moved was aimed at another row, and is ignored. */
 const reactionMs = 350
 
 /**
@@ -24,25 +24,24 @@ const reactionMs = 350
  * the last tap; then it becomes what the server says, row by row.
  */
 export class ItemList extends HTMLElement {
-  /** Makes one list like another, and keeps what both have. It is not waited for long, nor needed. */
+  /** Loads the morph function; app.ts sets this. Without it the rows are replaced. */
   static morphing: () => Promise<((list: Element, fresh: Element) => unknown) | undefined> = async () => undefined
 
-  /** What is done here. */
   readonly changes = new ListChanges(this)
   private readonly panel = new ItemPanel(this, this.changes)
-  /** The page as a server made it last, before anything was done on it. */
+  /** The server's latest HTML, without local changes. */
   private served = ''
-  /** The keys of what was done since, as far as it is shown. */
+  /** The keys of the outbox entries that the rows already show. */
   private applied = new Set<string>()
-  /** How much of what had waited was sent, as far as the list was fetched after it. */
+  /** `outbox.sent` as last seen. The list refreshes when it changes. */
   private sent = 0
   private quietAt = 0
   private isHeld = false
   private timer?: number
   private refreshes = 0
-  /** Of the latest of them. */
+  /** The latest refresh. */
   private refreshing?: Promise<void>
-  /** The row in which a tap began; the list itself, where it was meant for another one. */
+  /** The row in which a tap began, or the list itself if the tap is to be ignored. */
   private pressed: Element | null = null
   /** The latest change that this page made itself, and the latest that it was told of. */
   private ownVersion = 0
@@ -51,7 +50,7 @@ export class ItemList extends HTMLElement {
 
   connectedCallback(): void {
     this.served = this.outerHTML
-    // With scripts the boxes of the rows are saved by themselves, and need not be sent along by what is around them.
+    // With scripts each tick is saved at once, so other controls need not submit the rows' form.
     for (const control of document.querySelectorAll('[form="items"]')) {
       for (const name of ['form', 'formaction']) control.removeAttribute(name)
     }
@@ -75,7 +74,7 @@ export class ItemList extends HTMLElement {
     this.panel.connect()
     onOutboxChange(this.showOutbox)
     if (isSaved()) void this.refresh()
-    // Ticked before this ran. No browser fills these boxes in, so it was a finger.
+    // Saves boxes that were ticked before this script ran. Browsers do not restore them (`autocomplete="off"`).
     for (const box of this.querySelectorAll<HTMLInputElement>('input[name="done"]')) {
       if (box.checked === box.defaultChecked) continue
       this.stayPut()
@@ -83,7 +82,7 @@ export class ItemList extends HTMLElement {
     }
   }
 
-  /** The list is at this version, whoever changed it. What this page did itself it shows already. */
+  /** Handles a live update: refreshes, unless the page already shows that version. */
   hear({ list, version }: ListVersion): void {
     const own = this.number
     if (own > 0 && list !== own) return
@@ -95,7 +94,7 @@ export class ItemList extends HTMLElement {
     }
   }
 
-  /** Becomes what the server says, once nobody is at it. `isNew`: an item was added, and is to be seen. */
+  /** Fetches the list, and shows it once the taps have stopped. `isNew` highlights the added rows. */
   async refresh(isNew = false): Promise<void> {
     if (outbox.isAway) await this.redraw()
     const known = new Set(Array.from(this.querySelectorAll('li'), row => row.id))
@@ -109,7 +108,7 @@ export class ItemList extends HTMLElement {
     const mine = this.refreshes
     const answer = await ask(this.home, { headers: { accept: 'text/html' }, withinMs, forMs: refreshForMs })
     const morph = await this.morph()
-    // Whoever waits for this one goes on when the list is there.
+    // A newer refresh has started, so the caller waits for that one.
     if (mine !== this.refreshes) return this.refreshing
     if (!answer) return
     if (answer.isSignedOut) return goToLogin()
@@ -123,7 +122,7 @@ export class ItemList extends HTMLElement {
     // Another release's rows need its script, and so a reload, which waits while it would interrupt or lose something.
     const isOtherRelease = scriptOf(page) !== scriptOf(document)
     if (isOtherRelease && (this.panel.isOpen || isWriting() || !outbox.isLasting)) this.stayPut()
-    // Somebody went on meanwhile: another one follows when that has come to rest.
+    // The list was touched during the fetch.
     if (this.restMs() > 0) return this.refreshWhenQuiet()
     if (isOtherRelease) return reloadWithDraft()
     this.served = answer.text
@@ -132,7 +131,7 @@ export class ItemList extends HTMLElement {
     if (location.pathname + location.search !== this.home) history.replaceState(null, '', this.home)
   }
 
-  /** The same, as whoever is at it wants to see what was done. */
+  /** Refreshes without the pause after the last tap. */
   refreshNow(): Promise<void> {
     this.quietAt = 0
     return this.refresh()
@@ -142,7 +141,7 @@ export class ItemList extends HTMLElement {
     this.panel.close()
   }
 
-  /** Becomes like the list on a server's page, with what that server did not know yet. */
+  /** Shows the list of a server's page, with the outbox applied to it. */
   private show(page: Document, morph?: (list: Element, fresh: Element) => unknown): void {
     const fresh = page.querySelector('item-list')
     if (!fresh) return
@@ -171,14 +170,14 @@ export class ItemList extends HTMLElement {
     this.dispatchEvent(new CustomEvent('items-changed', { bubbles: true }))
   }
 
-  /** What somebody else did, to who cannot see it; and no tap that was on its way hits what has moved under it. */
+  /** Announces other people's changes to screen readers, and notes whether rows moved. */
   private tellOthers(before: ReturnType<typeof seenOn>): void {
     const after = seenOn(this)
     setText(document.getElementById('others'), describeChange(before, after))
     if ([...before.keys()].join() !== [...after.keys()].join()) this.movedAt = performance.now()
   }
 
-  /** Something was added by hand, which was this change: it is shown as soon as nothing else is under way. */
+  /** Refreshes after this page added items, and highlights them. */
   showNewest(version: unknown): Promise<void> {
     this.noteOwn(version)
     return this.refresh(true)
@@ -190,11 +189,11 @@ export class ItemList extends HTMLElement {
     const putBack = holdRows(this)
     change()
     putBack()
-    // Nobody aims at a page that is still coming.
+    // Movement while the page is loading blocks no taps.
     if (this.getBoundingClientRect().top !== top && document.readyState === 'complete') this.movedAt = performance.now()
   }
 
-  /** This page made a change, whose number the answer tells. */
+  /** Records the version of this page's own change, so that its live update is ignored. */
   noteOwn(version: unknown): void {
     if (typeof version === 'number') this.ownVersion = version
   }
@@ -204,7 +203,7 @@ export class ItemList extends HTMLElement {
     return Number(this.getAttribute('list'))
   }
 
-  /** Where whatever is done here is done, and by whom. */
+  /** The account and the list for new outbox entries. */
   get origin(): Pick<Entry, 'account' | 'list'> {
     return { account: accountOfPage(), list: this.base }
   }
@@ -230,7 +229,7 @@ export class ItemList extends HTMLElement {
     this.isHeld = false
   }
 
-  /** Who writes has taken the hand off the rows, and wants to see there what was written. */
+  /** Typing outside the list ends the pause, so that a new item appears at once. */
   private readonly goElsewhere = ({ target }: Event): void => {
     if (!this.contains(target as Node)) this.quietAt = 0
   }
@@ -251,7 +250,7 @@ export class ItemList extends HTMLElement {
     const row = rowOf(event.target)
     const began = this.pressed
     this.pressed = null
-    // Only of a pointer: the keyboard's clicks begin nowhere.
+    // Ignores a tap that ends on another row than it began on. Keyboard clicks have `detail` 0.
     if (began && row !== began && event.detail > 0) {
       event.preventDefault()
       event.stopPropagation()
@@ -265,7 +264,7 @@ export class ItemList extends HTMLElement {
     else if (button.classList.contains('clear')) void this.changes.clear(button)
   }
 
-  /** Shows what was done since the page came, also on an earlier page or in another tab. */
+  /** Applies the outbox entries that are not shown yet, including those of other tabs. */
   readonly showOutbox = (): void => {
     const entries = outbox.shownOn(this.base, this.version)
     const news = entries.filter(entry => isShown(entry) && !this.applied.has(entry.key))
@@ -276,7 +275,7 @@ export class ItemList extends HTMLElement {
     this.sent = outbox.sent
   }
 
-  /** Shows the server's latest page again, without what was taken back. */
+  /** Rebuilds the rows from the server's latest HTML and the outbox, without a request. */
   async redraw(): Promise<void> {
     const morph = await this.morph()
     this.show(parsePage(this.served), morph)

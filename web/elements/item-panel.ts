@@ -7,7 +7,7 @@ interface Acts {
   /** Adds so many thousandths, or takes them away. */
   step(id: string, delta: number): void
   remove(id: string): void
-  /** False: on the item's own page. */
+  /** Opens the offline editor. False if the link to the item's page should be followed instead. */
   edit(id: string, panel: Element): boolean
 }
 
@@ -30,7 +30,7 @@ export class ItemPanel {
     document.addEventListener('keydown', this.onKey)
   }
 
-  /** By the button with a row's quantity; a second press closes it. */
+  /** Opens the panel under a row, or closes it if it is open there. */
   toggle(row: Element): void {
     const wasHere = this.row === row
     this.close()
@@ -40,7 +40,7 @@ export class ItemPanel {
     const id = row.getAttribute('data-item') ?? ''
     panel.setAttribute('aria-label', typeIn(row))
     const link = get<HTMLAnchorElement>(panel, 'a')
-    // What no server knows yet has no page.
+    // An unsent item has no page yet.
     if (isNew(id)) link.remove()
     else link.href += id
     link.addEventListener('click', event => {
@@ -59,7 +59,7 @@ export class ItemPanel {
     panel.scrollIntoView({ block: 'nearest' })
   }
 
-  /** Shows what its row does, which may be another element since the list was fetched again. */
+  /** Copies the row's quantity into the panel, or closes the panel if a refresh removed the row. */
   update(): void {
     const { panel, row } = this
     if (!panel?.isConnected || !row) {
@@ -70,7 +70,7 @@ export class ItemPanel {
     const { thousandths, unit } = readAmount(row)
     const amount = amountIn(row)
     amount?.setAttribute('aria-expanded', 'true')
-    // One of what has no unit is not written in the row.
+    // A row does not show a quantity of 1 without a unit.
     get(panel, '.n').textContent = amount?.classList.contains('n') ? amount.textContent : '1'
     get(panel, 'button').setAttribute('aria-disabled', String(thousandths <= stepOf(unit)))
   }
@@ -89,7 +89,7 @@ export class ItemPanel {
     return rowOf(this.panel ?? null)
   }
 
-  /** What a message says of it may be undone, and one goes on here. */
+  /** A click or focus elsewhere closes the panel, except on the toast: it stays open for an Undo. */
   private readonly onElsewhere = ({ target }: Event): void => {
     const here = [this.panel, amountIn(this.row), document.querySelector('toast-region')]
     if (!here.some(place => place?.contains(target as Node))) this.close()

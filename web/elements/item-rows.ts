@@ -1,4 +1,4 @@
-// The rows of a list: what each shows, and what a tap makes of it until the server's own page comes.
+// Reads and changes the rows that views/rows.njk renders.
 
 import { amountBeside, ONE, thousandthsOf } from '../../src/lists/quantity.ts'
 import { make } from '../shared/dom.ts'
@@ -19,7 +19,7 @@ export const boxIn = (row: Element | null | undefined): HTMLInputElement | null 
 export const amountIn = (row: Element | null | undefined): HTMLButtonElement | null =>
   row?.querySelector<HTMLButtonElement>('button[name="artigo"]') ?? null
 
-/** Reads `1,5 kg`; one of what has no unit is not written. */
+/** Reads `1,5 kg`. A row without a quantity counts as 1. */
 export function readAmount(row: Element | undefined): { thousandths: number; unit: string } {
   const [number = '', ...unit] = (amountIn(row)?.textContent ?? '').split(' ')
   return { thousandths: thousandthsOf(number) ?? ONE, unit: unit.join(' ') }
@@ -42,14 +42,14 @@ export function markDeleted(row: Element): void {
   for (const control of [boxIn(row), amountIn(row)]) control?.setAttribute('aria-disabled', 'true')
 }
 
-/** The box after that of a row which goes, or before it where it is the last. */
+/** The next row's checkbox, or the previous row's at the end of the list. */
 export function nextBox(row: Element): HTMLInputElement | null {
   const rows = Array.from(row.closest('item-list')?.querySelectorAll('li:not(.going)') ?? [])
   const next = rows.find(other => row.compareDocumentPosition(other) & Node.DOCUMENT_POSITION_FOLLOWING)
   return boxIn(next ?? rows[rows.length - 1])
 }
 
-/** A row as the server makes them, of what it has not heard of yet. */
+/** A row for an unsent item, with the markup of views/rows.njk. */
 export function newRow(id: string, type: string, amount: string): HTMLLIElement {
   const row = make('li', 'waits')
   row.setAttribute('data-item', id)
@@ -63,7 +63,7 @@ export function newRow(id: string, type: string, amount: string): HTMLLIElement 
   return row
 }
 
-/** Where one goes on when what had the focus is gone. */
+/** The element to focus when the focused one is gone. */
 export const firstIn = (list: Element): HTMLElement | null => list.querySelector<HTMLElement>('#empty, li input')
 
 /** Moved rows lose the focus in some browsers. */

@@ -7,7 +7,7 @@ import type { ItemList } from './item-list.ts'
 import { amountIn, boxIn, firstIn, keepFocus, nextBox, readAmount, rowsOf, typeIn } from './item-rows.ts'
 import { toast } from './toast-region.ts'
 
-/** Another button of a message, as an answer has it: it posts one field. */
+/** An extra button that the server offers with its message. It posts one field. */
 export interface Offered {
   text: string
   path: string
@@ -15,12 +15,12 @@ export interface Offered {
   value: string
 }
 
-/** What a server answered, as messages are made of it. */
+/** The JSON of a server's answer. */
 type Answered = Record<string, unknown>
 
-/** What is done to a list: shown at once, handed to the outbox, and told once a server has answered. */
+/** The actions on a list. Each is shown at once, goes through the outbox, and ends with a toast. */
 export class ListChanges {
-  /** What shows an item to be edited where its own page can not be had. */
+  /** Loads the offline editor; app.ts sets this. */
   static editing: () => Promise<{ showEditor?: typeof showEditor }> = async () => ({})
 
   private readonly list: ItemList
@@ -55,7 +55,7 @@ export class ListChanges {
     if (row) (nextBox(row) ?? amountIn(row))?.focus({ preventScroll: true })
   }
 
-  /** An item has a page of its own, which needs a connection. False: there is one. */
+  /** Opens the offline editor. Returns false when online, where the item's own page is used. */
   edit(id: string, panel: Element): boolean {
     if (!outbox.isAway && !isSaved() && navigator.onLine) return false
     const [row] = rowsOf(this.list, id)
@@ -79,7 +79,7 @@ export class ListChanges {
     keepFocus(this.list, button)
   }
 
-  /** Does something to the list, and tells what became of it. `text` says it, unless the server knows more. True: it was done. */
+  /** Sends a change, and shows the server's message or else `text`. True if it succeeded. */
   private async change(
     action: string,
     fields: Record<string, string>,
@@ -92,7 +92,7 @@ export class ListChanges {
     return json !== undefined
   }
 
-  /** Shows at once what is done, and has it sent. What a server refuses is told, and no longer shown. */
+  /** Shows a change at once and sends it. A refused change is reported and rolled back. */
   private async send(
     action: string,
     fields: Record<string, string>,
@@ -115,17 +115,17 @@ export class ListChanges {
     return undefined
   }
 
-  /** Says that it is done as soon as that is possible. */
+  /** Says that the change waits for a connection. */
   tellWaiting({ key, name, action }: Entry): void {
     const undo = action === 'anular' ? undefined : () => this.undo(key)
     toast(say('list.js.waiting', { type: name }), 'info', undo)
     this.list.refreshWhenQuiet()
   }
 
-  /** @param text unless the server knows more */
+  /** Shows the server's message, or else `text`. */
   private tell(text: string, { version, message, removedBy }: Answered, id?: string): void {
     this.list.noteOwn(version)
-    // Nothing was done to what somebody took off the list: that can be taken back.
+    // If somebody had removed the item, Undo takes back that removal.
     const change = version ?? removedBy
     toast(
       typeof message === 'string' ? message : text,
@@ -134,10 +134,7 @@ export class ListChanges {
     )
   }
 
-  /**
-   * Takes a change back, or what waits under this key. Who pressed the button, which is gone then, goes on at the item, if it was
-   * about one.
-   */
+  /** Undoes a change by its version, or a waiting entry by its key. The focus then goes to the item `id`. */
   async undo(change: number | string, id?: string): Promise<void> {
     const undoing = this.send('anular', { version: String(change) }, say('list.js.undo'))
     if (typeof change === 'string') await this.list.redraw()

@@ -1,6 +1,6 @@
 import { say } from '../shared/texts.ts'
 
-/** Around boxes: the button that adds what is marked says how much that is. It has none where all is on the list already. */
+/** Shows the number of checked boxes on the Add button, which is missing if everything is on the list already. */
 class MarkedCount extends HTMLElement {
   connectedCallback(): void {
     const button = this.querySelector('button')

@@ -1,4 +1,4 @@
-/** Nearer than this to an edge of the window, what is dragged takes the page along. */
+/** Dragging within this many pixels of the window's edge scrolls the page. */
 const edge = 70
 const step = 14
 
@@ -51,7 +51,7 @@ class OrderedList extends HTMLElement {
     document.addEventListener('pointercancel', end)
   }
 
-  /** As one of its buttons would. */
+  /** Submits the row's form with its new position. */
   private send(row: HTMLLIElement): void {
     const form = row.querySelector('form')
     if (!form) return

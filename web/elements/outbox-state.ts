@@ -4,12 +4,12 @@ import { get, make, makeButton, setText } from '../shared/dom.ts'
 import { languageOfPage, say } from '../shared/texts.ts'
 import type { ItemList } from './item-list.ts'
 
-/** As long as one needs to read how it ended. */
+/** How long the count of sent changes stays visible. */
 const shownMs = 10_000
 
 type Button = readonly ['list.js.send' | 'list.js.rewrite' | 'list.js.forget', () => Promise<void>]
 
-/** In the line above a list: how much waits for a connection, and how it ended. Above the rows: what somebody has to decide. */
+/** Shows how many changes wait or were sent. Lists old and refused ones in `#questions`, with buttons to decide. */
 class OutboxState extends HTMLElement {
   private timer?: number
   private questions = ''
@@ -72,7 +72,7 @@ function withButtons(line: HTMLElement, ...buttons: Button[]): HTMLElement {
   return line
 }
 
-/** What could not be added stands in the field again. */
+/** Puts the text of a refused addition back into the field. */
 async function rewrite(entry: Entry): Promise<void> {
   const field = get<HTMLTextAreaElement>(document, '#quick textarea')
   field.value = [field.value, entry.fields.entry].filter(Boolean).join('\n')

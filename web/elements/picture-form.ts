@@ -9,7 +9,7 @@ import { say } from '../shared/texts.ts'
 
 const withinMs = 60_000
 
-/** That of `/listas/7/artigo/3/fotografias`. */
+/** `/listas/7` for `/listas/7/artigo/3/fotografias`. */
 const listOf = (address: string): string => address.replace(/\/artigo\/.*/, '')
 
 /** Around the form that adds a picture: makes it small before it is sent. Without an answer it waits in the outbox. */
@@ -46,7 +46,7 @@ class PictureForm extends HTMLElement {
     }
     const isKept = small !== undefined && (await this.keep(address, String(body.get('operation')), small))
     if (answer) {
-      // The list's page tells what was kept. What could not be has to be chosen again, as this one says.
+      // The login returns to the list if the picture was stored, and otherwise here, to choose it again.
       history.replaceState(null, '', isKept ? `${listOf(address)}/` : '?escolher=1')
       return signIn(isKept || undefined)
     }
@@ -58,7 +58,7 @@ class PictureForm extends HTMLElement {
     document.dispatchEvent(new Event('entry-added'))
   }
 
-  /** Has the outbox send it, under the key of this try, which may have been done. False: this browser keeps nothing. */
+  /** Stores the picture in the outbox under the same key, as the first try may have succeeded. False if storage is off. */
   private async keep(address: string, key: string, content: Blob): Promise<boolean> {
     const list = listOf(address)
     const what = { account: accountOfPage(), list, action: address.slice(list.length + 1), fields: {} }
@@ -67,7 +67,7 @@ class PictureForm extends HTMLElement {
     return isLasting()
   }
 
-  /** What came is the page after it, or the same one with what is wrong. What was chosen stays chosen. */
+  /** Shows the page that the server answered with. After an error the chosen file stays selected. */
   private showPage(html: string, input: HTMLInputElement): void {
     const page = parsePage(html)
     const main = page.getElementById('main')

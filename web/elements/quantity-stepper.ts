@@ -17,7 +17,7 @@ class QuantityStepper extends HTMLElement {
   private step(by: number): void {
     const input = this.querySelector('input')
     if (!input) return
-    // What is behind the comma stays; `1/2` and the like are for who wrote them.
+    // Decimals are kept. Fractions such as `1/2` are left alone.
     const [, ones, rest = ''] = /^\s*(\d*)([.,]\d*)?\s*$/.exec(input.value) ?? []
     if (ones === undefined) return
     const next = Number(ones) + by

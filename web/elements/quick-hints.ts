@@ -21,9 +21,9 @@ interface Suggestion {
   unit: string
 }
 
-/** Below the field in which items are written: how it is understood, and what is usually bought under such a name. */
+/** Shows below the field how its text is parsed, and suggests items that were bought before. */
 class QuickHints extends HTMLElement {
-  /** Folded names of what was suggested: a number that one begins with is no quantity. */
+  /** The folded names of suggestions, so that the number in a name like `19 Crimes` is not read as a quantity. */
   private readonly names = new Set<string>()
   private timer?: number
   private asked = 0
@@ -82,7 +82,7 @@ class QuickHints extends HTMLElement {
     this.replaceChildren(...understood, ...suggested)
   }
 
-  /** Only where more than a name was written. */
+  /** The parsed text; empty if it is only a name. */
   private understood(): Element[] {
     const read = this.read()
     if (!read.ok) return []
@@ -118,7 +118,7 @@ class QuickHints extends HTMLElement {
     const mine = this.asked
     const read = this.read()
     const [entry, second] = read.ok ? read.entries : []
-    // Whoever wrote a shop has said it all.
+    // Suggests only for a single item without a shop.
     if (!entry || second || entry.said.shop || this.hasLines) return this.show(this.understood(), [])
     const url = `${this.getAttribute('src')}?q=${encodeURIComponent(entry.name)}`
     const headers = { accept: 'application/json', 'x-account': accountOfPage() }
@@ -148,7 +148,7 @@ class QuickHints extends HTMLElement {
     return row
   }
 
-  /** Filled in, so that it can be changed before it is sent. */
+  /** Puts a suggestion into the field, where it can be changed before it is sent. */
   private take(line: string): void {
     const { input } = this
     input.value = line

@@ -11,7 +11,7 @@ class ShareText extends HTMLElement {
     const actions = make('p', 'actions')
     if (typeof navigator.share === 'function') {
       const share = () => navigator.share({ title: this.title, text: area.value })
-      // Who changes their mind has shared nothing, and knows it.
+      // Cancelling the share dialog rejects, and needs no message.
       actions.append(makeButton('', say('text.js.share'), () => void share().catch(() => {})))
     }
     const copy = () =>
@@ -24,7 +24,7 @@ class ShareText extends HTMLElement {
   }
 }
 
-/** Sites without TLS have no clipboard but the one of what is selected. */
+/** Plain HTTP has no Clipboard API, so there the text is selected and copied. */
 async function copyText(area: HTMLTextAreaElement): Promise<void> {
   if (navigator.clipboard) return navigator.clipboard.writeText(area.value)
   area.select()

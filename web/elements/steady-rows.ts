@@ -1,8 +1,8 @@
 const isInBasket = (row: Element): boolean => row.closest('.done') !== null
 
 /**
- * Remembers where the rows of a list are, before it changes. The function that it returns scrolls so that those in sight are there
- * again, which not all browsers do by themselves, and some do for the row that has the focus, wherever it went.
+ * Call this before a list changes. The returned function scrolls the visible rows back to where they were. Some browsers
+ * lack scroll anchoring, and others follow the focused row into the basket.
  */
 export function holdRows(list: Element): () => void {
   const isAtTop = scrollY <= 0

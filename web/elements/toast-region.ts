@@ -21,7 +21,7 @@ class ToastRegion extends HTMLElement {
   private timer?: number
   /** What was done on this page and can be undone, the latest last. */
   private readonly undos: Undo[] = []
-  /** Where the keyboard was when this was said. */
+  /** The element that had the focus when the toast appeared. */
   private origin: Element | null = null
 
   connectedCallback(): void {
@@ -66,7 +66,7 @@ class ToastRegion extends HTMLElement {
     return button
   }
 
-  /** On other pages a message stands in the page, which would move. */
+  /** True on a list's page, where the toast floats. Elsewhere it stays, as hiding it would shift the page. */
   private get isOver(): boolean {
     return this.matches('.bar + toast-region')
   }
@@ -84,7 +84,7 @@ class ToastRegion extends HTMLElement {
     return undo()
   }
 
-  /** Something else is done, and what can be undone is no longer offered; an error stays, unless it is tapped itself. */
+  /** Any other action hides the toast. An error stays until it is tapped. */
   private readonly onAct = ({ target }: Event): void => {
     const on = target as Element
     const isHere = this.contains(on)
@@ -110,7 +110,7 @@ class ToastRegion extends HTMLElement {
 
   private undoLast(event: KeyboardEvent): void {
     const undo = this.undos[this.undos.length - 1]
-    // What the page before this one did has its button in the page.
+    // A message that the server rendered has its Undo button in a form.
     const button = this.querySelector<HTMLButtonElement>('form .undo')
     if (!undo && !button) return
     event.preventDefault()
@@ -126,7 +126,7 @@ class ToastRegion extends HTMLElement {
       event.preventDefault()
       buttons[0].focus()
     } else if (activeElement === buttons[event.shiftKey ? 0 : buttons.length - 1] && this.origin?.isConnected) {
-      // From there the browser goes on by itself; back is that place itself.
+      // Tab then moves on from the origin, and Shift+Tab stops on it.
       ;(this.origin as HTMLElement).focus()
       if (event.shiftKey) event.preventDefault()
     }

@@ -1,25 +1,25 @@
 import { mintKey } from '../shared/keys.ts'
 
-/** Something that was done on a page: the form that asks a server for it, which has not answered yet. */
+/** A change that no server has confirmed yet, stored as the form to post. */
 export interface Entry {
-  /** Its place among all that was done on this device, as the storage counts. */
+  /** Assigned by the storage, in the order in which entries were made. */
   id?: number
-  /** A server does once what has the same key. */
+  /** The idempotency key. */
   key: string
-  /** Whose page it was. */
+  /** The id of the account that made it. */
   account: string
-  /** The address of its list, such as `/listas/7`, and below it the one that does this, such as `marcar`. */
+  /** It is posted to `list/action`, such as `/listas/7` and `marcar`. */
   list: string
   action: string
   fields: Record<string, string>
-  /** What it is about, as messages name it. */
+  /** What messages call it, usually the item's name. */
   name: string
   at: number
   /** A picture, sent under this name. */
   file?: { name: string; content: Blob }
-  /** What it adds, as it is shown until the server's page has it. */
+  /** The rows to show until the server's page has the new items. */
   rows?: NewRow[]
-  /** There was no answer at first: how it ends is told by itself. */
+  /** The first try failed or was slow, so `<outbox-state>` reports the outcome. */
   hasWaited?: boolean
   /** Why a server did not do it. */
   refusal?: string
@@ -38,18 +38,18 @@ export const newEntry = (
   at: Date.now()
 })
 
-/** The id of an item that was added by an entry which has not been sent, until a server gives it one. */
+/** A temporary id for a new item, until a server assigns one. */
 export const idOfNew = (key: string, place: number): string => `${key}_${place}`
 
 export const isNew = (id: string): boolean => id.includes('_')
 
-/** Whether it was done to what the entry with this key did. */
+/** Whether the entry depends on the one with this key: it undoes it, or changes its item. */
 export const isAbout = ({ fields }: Entry, key: string): boolean =>
   Object.values(fields).some(value => value.includes(key))
 
 /**
- * Puts the numbers that a server gave into what was done afterwards: `KEY` stands for that of the change, which may be undone or be the
- * version of an item, and `KEY_0` for the first item that it added.
+ * Replaces placeholders with the numbers in a server's answer: `KEY` with the change's version, `KEY_0` with the id of the
+ * first item that it added.
  */
 export function withNumbers(entry: Entry, key: string, { version, change, ids }: Record<string, unknown>): Entry {
   if (!isAbout(entry, key)) return entry
@@ -61,6 +61,6 @@ export function withNumbers(entry: Entry, key: string, { version, change, ids }:
   return { ...entry, fields: Object.fromEntries(fields) }
 }
 
-/** The items that something was done to. */
+/** The ids of the items that an entry changes. */
 export const itemsOf = ({ action, fields: { done = '', open = '', id = '', step = '' } }: Entry): string[] =>
   [done, open, id, step.replace(/:.*/, ''), /^artigo\/(\d+)/.exec(action)?.[1] ?? ''].filter(Boolean)

@@ -3,10 +3,10 @@ import { sleep } from '../shared/ask.ts'
 import { outbox } from './page.ts'
 import { storedEntries } from './storage.ts'
 
-/** Who signs out waits no longer for what was done before. */
+/** How long signing out waits for the outbox. */
 const SENT_WITHIN_MS = 5_000
 
-/** Sends what waits first. What can not be sent stays on this device for the next login, which is said before one signs out. */
+/** Sends the outbox before signing out. If entries remain, the first press only warns that they stay on this device. */
 async function leave(form: HTMLFormElement): Promise<void> {
   await Promise.race([outbox.send(), sleep(SENT_WITHIN_MS)])
   const waiting = form.querySelector<HTMLElement>('[data-waiting]')
@@ -30,7 +30,7 @@ addEventListener('submit', event => {
   void leave(form)
 })
 
-/** What the login says of it, where that is no longer so. */
+/** The login page says that changes are waiting. This corrects it if none are left. */
 const promise = document.querySelector<HTMLElement>('[data-gone]')
 if (promise) {
   void storedEntries().then(entries => {

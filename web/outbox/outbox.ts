@@ -5,28 +5,28 @@ import { addEntry, changeEntry, isLasting, removeEntry, type Stored, storedEntri
 type Json = Record<string, unknown>
 
 const withinMs = 10_000
-/** Whoever did something is told by then that it waits. */
+/** After this long without an answer, the page says that the change is waiting. */
 const slowMs = 3_000
 const firstWaitMs = 500
 const longestWaitMs = 5_000
-/** More do not wait on a device. */
+/** The most entries that an account may have waiting on a device. */
 const MOST_WAITING = 1_000
-/** Of all pictures that wait. */
+/** The most bytes of all waiting pictures together. */
 const MOST_BYTES = 20_000_000
 /** A picture takes longer. */
 const fileWithinMs = 60_000
-/** As long as one goes shopping. Later, others may have done and bought the same, so it is asked before it is sent. */
+/** Older entries are sent only after confirmation: somebody else may have bought the same meanwhile. */
 const OLD_MS = 12 * 60 * 60_000
 
-/** What a server said to something that was done. */
+/** A server's answer to an entry. */
 export interface Outcome {
   ok: boolean
   json: Json
-  /** It had waited: how it ended is told among what waited. */
+  /** The entry had to wait, so `<outbox-state>` reports a refusal. */
   isLate: boolean
 }
 
-/** What the outbox needs of where it runs: a page, or the worker behind all of them. */
+/** Where the outbox runs: a page or the service worker. */
 interface Host {
   token(): string
   /** An answer may bring a newer form token. */
@@ -41,7 +41,7 @@ interface Listener {
   wait(): void
 }
 
-/** A phone may stop a tab that is not seen while it sends. */
+/** A phone may freeze a background tab that holds the lock. */
 const lockWithinMs = 15_000
 
 /** One tab after the other, where the browser has locks. Without one two may send the same, which its key makes harmless. */
@@ -57,24 +57,24 @@ async function alone(act: () => Promise<void>): Promise<void> {
 }
 
 /**
- * What an account did on this device, until a server has answered it: sent in the order in which it was done, again and again under
- * the same key. It outlives the page and the browser.
+ * An account's unconfirmed changes on this device. They are stored in IndexedDB, sent in order, and retried under the same
+ * key until a server answers.
  */
 export class Outbox {
-  /** Of this account, the oldest first. */
+  /** This account's entries, the oldest first. */
   waiting: readonly Entry[] = []
   /** The latest try had no answer. */
   isAway = false
-  /** Of what had waited: how much a server has answered, and how much of it was done. */
+  /** How many entries that had to wait were answered, and how many of those succeeded. */
   sent = 0
   saved = 0
 
   private readonly account: string
   private readonly host: Host
   private readonly listeners = new Map<string, Listener>()
-  /** Of what was sent from here: the numbers that servers gave. */
+  /** The servers' answers by key, to fill the placeholders of later entries. */
   private readonly answers = new Map<string, Json>()
-  /** Changes that were made, which no page has shown yet. */
+  /** Confirmed changes that no fetched page includes yet. */
   private made: (Entry & { version: number })[] = []
   private sending?: Promise<void>
   private isAsked = false
@@ -96,7 +96,7 @@ export class Outbox {
     return this.waiting.length < MOST_WAITING && sizes.reduce((sum, size) => sum + size, file?.size ?? 0) <= MOST_BYTES
   }
 
-  /** What a list shows beside what its page of this version has. */
+  /** The entries to apply on top of this version of a list's page. */
   shownOn(list: string, version: number): Entry[] {
     this.made = this.made.filter(entry => entry.list !== list || entry.version > version)
     const waiting = this.waiting.filter(entry => entry.list === list && entry.refusal === undefined)
@@ -105,8 +105,8 @@ export class Outbox {
   }
 
   /**
-   * Has it sent. The promise is kept when a server has answered; undefined: another tab heard the answer. `wait` is called where
-   * there is none at first.
+   * Stores and sends an entry. Resolves with the answer, or with undefined if another tab sent it. Calls `wait` if the first
+   * try fails or is slow.
    */
   async note(entry: Entry, wait: () => void): Promise<Outcome | undefined> {
     const known = this.numbered(entry)
@@ -119,18 +119,18 @@ export class Outbox {
     return heard
   }
 
-  /** What earlier pages left, and other tabs. */
+  /** Reloads the entries from the storage, which other tabs and the worker change, too. */
   async read(): Promise<void> {
     const stored = await storedEntries()
     const own = stored.filter(({ account }) => account === this.account)
-    // Another tab, or the worker, had an answer: what was not done stays, and says why.
+    // Counts the entries that another tab or the worker sent: saved ones are gone, refused ones have a `refusal`.
     for (const { key, hasWaited, refusal } of this.waiting.filter(({ id }) => id !== undefined)) {
       const now = own.find(entry => entry.key === key)
       if (!hasWaited || refusal !== undefined || (now && now.refusal === undefined)) continue
       this.sent += 1
       if (!now) this.saved += 1
     }
-    // What was noted a moment ago is still on its way into the storage.
+    // Entries without an id are still being stored.
     this.waiting = [...own, ...this.waiting.filter(({ id }) => id === undefined)]
     for (const [key, { hear }] of this.listeners) {
       if (this.waiting.some(entry => entry.key === key)) continue
@@ -156,12 +156,12 @@ export class Outbox {
     this.sending = undefined
   }
 
-  /** What was done long ago, and is not sent before somebody says so. */
+  /** Entries that are too old to be sent without confirmation. */
   get old(): readonly Entry[] {
     return this.waiting.filter(({ at, refusal }) => refusal === undefined && Math.abs(Date.now() - at) > OLD_MS)
   }
 
-  /** Somebody wants it sent all the same. */
+  /** Confirms old entries, and sends them. */
   async renew(entries: readonly Entry[]): Promise<void> {
     for (const entry of entries as Stored[]) await changeEntry({ ...entry, at: Date.now() })
     await this.send()
@@ -202,7 +202,7 @@ export class Outbox {
     this.waitMs = Math.min(this.waitMs * 2, longestWaitMs)
   }
 
-  /** Something has no answer yet, and whoever did it goes on. */
+  /** Marks an entry as waiting and tells its listener, once. */
   private async wait(key: string): Promise<void> {
     const entry = this.waiting.find(one => one.key === key)
     if (!entry || entry.hasWaited) return
@@ -251,7 +251,7 @@ export class Outbox {
     const version = json.version ?? json.change
     if (answer.ok) this.answers.set(entry.key, json)
     if (typeof version === 'number') this.made.push({ ...entry, version })
-    // What was done to it afterwards can be sent now, or there is nothing left to do that to.
+    // Entries that depend on this one get its numbers, or are dropped if it failed or left nothing to undo.
     for (const later of this.waiting.filter(one => isAbout(one, entry.key)) as Stored[]) {
       if (answer.ok && (version !== undefined || later.action !== 'anular'))
         await changeEntry(withNumbers(later, entry.key, json) as Stored)

@@ -6,12 +6,12 @@ const listeners: (() => void)[] = []
 /** Calls `act` whenever something was noted, sent, or found to be waiting. */
 export const onOutboxChange = (act: () => void): void => void listeners.push(act)
 
-/** What whoever this page belongs to did on it, and on those before it. */
+/** The signed-in account's outbox. */
 export const outbox = new Outbox(accountOfPage(), {
   token: () => document.querySelector<HTMLInputElement>('input[name="csrf_token"]')?.value ?? '',
   takeToken,
   signedOut() {
-    // Who reads another page is not sent away from it.
+    // Only a list's page goes to the login by itself.
     if (document.querySelector('item-list')) goToLogin()
   },
   changed() {
@@ -23,7 +23,7 @@ export const outbox = new Outbox(accountOfPage(), {
 /** The login says whether something waits for it. Where somebody else is signed in, the next page does. */
 export const goToLogin = (): void => signIn(outbox.waiting.length > 0 ? outbox.isLasting : undefined)
 
-/** Where the browser can, it has the worker send what waits once there is a connection, also when no page is open any more. */
+/** Uses Background Sync, where it exists, so that the worker sends the entries even after the page is closed. */
 async function sendInBackground(): Promise<void> {
   const worker = await navigator.serviceWorker?.ready
   const { sync } = (worker ?? {}) as { sync?: { register(tag: string): Promise<void> } }
@@ -41,6 +41,6 @@ export function startOutbox(): void {
   }
   send()
   for (const event of ['online', 'pageshow']) addEventListener(event, send)
-  // The second is of a script that the page has beside this one.
+  // `entry-added` comes from picture-form.ts, which is in another bundle.
   for (const event of ['visibilitychange', 'entry-added']) document.addEventListener(event, send)
 }

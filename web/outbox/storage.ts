@@ -27,14 +27,14 @@ const database = () => {
   return opened
 }
 
-/** What the browser could not keep, as its storage is off or full: this page alone has it. The numbers come after those of others. */
+/** The fallback when IndexedDB is off or full; it is lost with the page. Its ids sort after all stored ones. */
 const inPage = new Map<number, Stored>()
 let nextInPage = 2 ** 50
 
 /** Whether all that waits outlives this page. */
 export const isLasting = (): boolean => inPage.size === 0
 
-/** Of all accounts, in the order in which it was done. */
+/** The entries of all accounts, the oldest first. */
 export async function storedEntries(): Promise<Stored[]> {
   const db = await database()
   const kept = (await db?.getAll('entries').catch(() => [])) ?? []
@@ -47,7 +47,7 @@ export async function addEntry(entry: Entry): Promise<void> {
     if (!db) throw new Error('there is no storage')
     const change = db.transaction('entries', 'readwrite')
     const adding = change.store.add(entry)
-    // The page may go before it hears that this was written. Safari has it from 15 on.
+    // Commits at once, as the page may be closing. Safari has `commit` from 15 on.
     if ('commit' in change) change.commit()
     entry.id = await adding
     await change.done

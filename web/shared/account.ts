@@ -1,20 +1,23 @@
-/** Whose page this is. The scripts of 0.3.0 look for it elsewhere, miss it in a list of today, and load the whole page. */
+/**
+ * The signed-in account's id, or ''. Not `data-account`: scripts of release 0.3 reload the page when they miss that, as they
+ * must.
+ */
 export const accountOfPage = (): string => document.body.dataset.user ?? ''
 
-/** The forms that end a session here: their answers empty the storage, unless the form says that something waits in it. */
+/** The answers to these forms clear the browser's storage, unless the form says that changes wait in it. */
 export const endsSession = (path: string): boolean => ['/logout', '/conta/apagar'].includes(path)
 
-/** The server takes no longer one along, as balancers refuse it. */
+/** The longest `next` address that the server accepts: balancers refuse longer ones. */
 const maxKept = 3_900
 
-/** A login that did not come by then may be asked for again. */
+/** If the login page has not loaded by then, it may be requested again. */
 const leavingMs = 10_000
-/** For which login this page is being left, and since when. */
+/** The navigation to the login page that is under way. */
 const leaving = { login: '', at: Number.NEGATIVE_INFINITY }
 
 /**
- * Signed out meanwhile: afterwards this page comes back, with what was typed into a form that adds. `isKept`: what was tapped
- * waits in this tab for the login, which says so, or could not be kept, which it says, too.
+ * Goes to the login page, which returns here with the text of the field. `isKept` makes it say whether unsent changes were
+ * stored; undefined if there are none.
  */
 export function signIn(isKept?: boolean): void {
   let here = location.pathname + location.search
@@ -27,7 +30,7 @@ export function signIn(isKept?: boolean): void {
     }
   }
   const login = `/login?${isKept === undefined ? '' : `kept=${Number(isKept)}&`}next=${encodeURIComponent(here)}`
-  // Several refusals come at once. A second request would end the first one, and might say less of what is kept.
+  // Several 401s may arrive at once. A second navigation would cancel the first, and might drop `kept`.
   const isLeaving = performance.now() - leaving.at < leavingMs
   if (isLeaving && (login === leaving.login || isKept === undefined)) return
   Object.assign(leaving, { login, at: performance.now() })

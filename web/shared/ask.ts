@@ -2,7 +2,7 @@
 export interface Answer {
   status: number
   ok: boolean
-  /** It wants a login first, or sent on to one. */
+  /** The answer is a 401, or a redirect to the login page. */
   isSignedOut: boolean
   headers: Headers
   text: string

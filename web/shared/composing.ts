@@ -1,5 +1,5 @@
 /**
- * Whether a key is for what is being composed, as words in Japanese, Chinese and Korean are: Enter takes one, arrows choose.
- * Safari ends the composition before it tells of the key that did so, and 229 is all that is left to know it by.
+ * Whether the key belongs to an input method (IME), as for Japanese. Safari ends the composition before it fires the last
+ * keydown, which only key code 229 then identifies.
  */
 export const isComposing = (event: KeyboardEvent): boolean => event.isComposing || event.keyCode === 229

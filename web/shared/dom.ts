@@ -13,12 +13,12 @@ export function makeButton(className: string, text: string, onClick: () => void)
   return button
 }
 
-/** Only where it differs, so that a screen reader is not told again, nor the page laid out anew. */
+/** Skips an unchanged text, so that a screen reader does not repeat it. */
 export function setText(element: Element | null, text: string): void {
   if (element && element.textContent !== text) element.textContent = text
 }
 
-/** For what every page with this script has: without it, the page and its script are of different releases. */
+/** Like `querySelector`, but throws if nothing matches. */
 export function get<E extends Element = HTMLElement>(within: ParentNode, selector: string): E {
   const found = within.querySelector<E>(selector)
   if (!found) throw new Error(`the page has no ${selector}`)

@@ -12,16 +12,16 @@ export interface ListVersion {
 }
 
 /**
- * Tells of each change of the account's lists, and that the one on this page, whose number is `own`, is gone. Only while the page is
- * seen: a browser opens six connections to a site, for all its tabs. Where something on the way cuts streams, or keeps them to
- * itself, the same address is asked for an answer, and then the stream is tried again, ever more seldom.
+ * Calls `tell` for each change of the account's lists, and when the list `own` is gone. The stream is open only while the
+ * page is visible, as all tabs share six connections to a site. If a proxy cuts or buffers the stream, this polls once and
+ * then retries the stream, with backoff.
  */
 export function watchLists(own: () => number, tell: (news: ListVersion) => void): void {
   let source: EventSource | undefined
   let timer: number | undefined
   let waitMs = firstWaitMs
 
-  /** These are all there are. */
+  /** `lists` is complete, so this page's list is gone if it is missing there. */
   const compare = (lists: readonly ListVersion[]) => {
     if (!lists.some(({ list }) => list === own())) tell({ list: own(), version: null })
   }

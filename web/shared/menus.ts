@@ -7,7 +7,7 @@ const closeMenus = (isOver: (menu: Element) => boolean): void => {
   for (const menu of document.querySelectorAll('details.menu[open]')) if (isOver(menu)) menu.removeAttribute('open')
 }
 
-/** The tap under way began on a row while something was open: asked then, as it is closed before the click comes. */
+/** The tap began on a row while a menu or panel was open. Noted at pointerdown, as they close before the click. */
 let isClosing = false
 
 addEventListener(

@@ -1,7 +1,4 @@
-/**
- * Has a worker keep the lists for where there is no signal. False: this browser has none, as they are for HTTPS, and for the machine
- * itself.
- */
+/** Registers the service worker. False if the browser offers none: it needs HTTPS or localhost. */
 export async function keepListsHere(): Promise<boolean> {
   if (!('serviceWorker' in navigator)) return false
   const { serviceWorker } = navigator

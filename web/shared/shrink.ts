@@ -1,11 +1,11 @@
-/** As the server keeps it. */
+/** The longest side in pixels, as the server stores pictures. */
 const side = 1600
 const quality = 0.85
 
-/** A JPEG of the size that is kept, upright; as it is where the browser cannot read it, or it is small already. */
+/** Scales a picture down to an upright JPEG. Returns the file itself if it is small already, or unreadable. */
 export async function shrink(file: File): Promise<Blob> {
   try {
-    // Not where a browser is too old for it, or does not know the format: the server does it then, or says what is wrong.
+    // Throws in old browsers and for unknown formats. The server then scales the picture, or refuses it.
     const image = await createImageBitmap(file, { imageOrientation: 'from-image' })
     const scale = Math.min(1, side / Math.max(image.width, image.height))
     const canvas = document.createElement('canvas')

@@ -3,7 +3,7 @@ import { isolated } from '../../src/text.ts'
 
 export type MessageKey = keyof typeof pt
 
-/** That of the page's texts. `<html lang>` tells another one where the browser translates the page. */
+/** Not read from `<html lang>`, which changes when the browser translates the page. */
 export const languageOfPage = (): string => document.body.dataset.lang ?? 'pt'
 
 /** The same without its region: `pt` for `pt-PT`. */
@@ -11,7 +11,7 @@ export const languageCode = () => languageOfPage().slice(0, 2) as 'pt' | 'en' | 
 
 let texts: Partial<Record<MessageKey, string>> | undefined
 
-/** The page's own texts, which it carries in its language, with their `{…}` left in. */
+/** Looks a text up in the page's `#texts`, and fills in its `{…}` parameters. */
 export function say(key: MessageKey, params: Record<string, unknown> = {}): string {
   texts ??= JSON.parse(document.getElementById('texts')?.textContent ?? '{}') as Partial<Record<MessageKey, string>>
   return (texts[key] ?? key).replace(/\{(\w+)\}/g, (whole, name: string) => isolated(String(params[name] ?? whole)))
