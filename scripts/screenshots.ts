@@ -1,5 +1,6 @@
 // Takes the pictures of docs/, from a server of its own with made-up data: node --import ./scripts/typescript.mjs scripts/screenshots.ts
-// `--cluster` takes those of /cluster only, `--together` those of two phones, `--offline` those without a signal. CHROMIUM and HAPROXY name the programs where they are not `/usr/bin/chromium` and `haproxy`.
+// `--cluster` takes those of /cluster only, `--together` those of two phones, `--offline` those without a signal.
+// Chromium and HAProxy are found as the tests find them. The pictures of docs/week come from test/browser/week.test.ts.
 
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
@@ -9,27 +10,19 @@ import { fileURLToPath } from 'node:url'
 import { type Browser, type BrowserContextOptions, chromium, type Page } from 'playwright-core'
 import sharp from 'sharp'
 import { freePort } from './ports.mjs'
+import { startServers } from './servers.mjs'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
 const docs = join(root, 'docs')
 
 const entries = `
 Leite meio-gordo @Pingo Doce
-2 kg Laranjas @Mercado do Bolhão
-12 Sardinhas @Mercado do Bolhão
-Salsa (1 molho) @Mercado do Bolhão
-5 kg Batatas @Mercado do Bolhão
-Couve portuguesa @Mercado do Bolhão
-1,5 kg Maçãs reinetas @Mercado do Bolhão
-6 Pastéis de nata @Padaria
-2 Pão de Mafra @Padaria
-Paracetamol (1 caixa) @Farmácia
-2 Pasta de dentes @Farmácia
-Pensos rápidos @Farmácia
 3 Café moído @Pingo Doce
-Azeite virgem extra @Pingo Doce
-Papel de cozinha @Pingo Doce`.trim()
-const ticked = ['Papel de cozinha', 'Pão de Mafra']
+2 kg Laranjas @Mercado
+12 Sardinhas @Mercado
+Couve portuguesa @Mercado
+6 Pastéis de nata @Padaria
+2 Pão de Mafra @Padaria`.trim()
 
 const pictures: [string, BrowserContextOptions][] = [
   ['desktop', { viewport: { width: 1100, height: 880 } }],
@@ -64,12 +57,11 @@ async function write(page: Page, text: string): Promise<void> {
   await page.locator('#items .i', { hasText: last }).waitFor()
 }
 
-async function signUpAndFill(page: Page): Promise<void> {
-  await signUp(page, 'Ana Sousa', 'ana@exemplo.pt')
-  await write(page, entries)
-  for (const name of ticked) await page.getByRole('checkbox', { name }).check()
-  // Rows stay where they are for a while after a tick.
-  await page.locator('.basket .i', { hasText: ticked[0] }).waitFor()
+/** Makes an invitation to the page's list, and returns its path. */
+async function invite(page: Page): Promise<string> {
+  await page.goto('/carrinho/partilhar')
+  await page.click('#f-invite')
+  return new URL(await page.locator('textarea').inputValue()).pathname
 }
 
 const common = { locale: 'pt-PT', reducedMotion: 'reduce' } as const
@@ -115,10 +107,7 @@ async function takeTogetherPictures(browser: Browser, baseURL: string): Promise<
   mkdirSync(join(docs, 'together'), { recursive: true })
 
   await write(ines, '2 Leite @Pingo Doce\nCafé @Pingo Doce\nArroz @Pingo Doce\n6 Pães @Padaria')
-  await ines.goto('/carrinho/partilhar')
-  await ines.click('#f-invite')
-  const link = await ines.locator('textarea').inputValue()
-  await rui.goto(new URL(link).pathname)
+  await rui.goto(await invite(ines))
   await take('1-invitation')
 
   await rui.click('main form button')
@@ -178,9 +167,38 @@ async function takeOfflinePictures(browser: Browser, baseURL: string): Promise<v
   await phone.close()
 }
 
+/** The README's pictures: Ana's list, on which two others have each ticked an item. */
+async function takeListPictures(browser: Browser, baseURL: string): Promise<void> {
+  const ana = await browser.newPage({ ...common, baseURL })
+  await signUp(ana, 'Ana', 'ana@exemplo.pt')
+  await write(ana, entries)
+  await ana.goto('/carrinho/opcoes')
+  await ana.fill('[name=name]', 'Família Sousa')
+  await ana.click('form[action$="/nome"] button')
+  await ana.locator('toast-region p').waitFor()
+  for (const [name, item] of Object.entries({ Tiago: 'Pão de Mafra', Marta: 'Pastéis de nata' })) {
+    const page = await browser.newPage({ ...common, baseURL })
+    await signUp(page, name, `${name}@exemplo.pt`)
+    await page.goto(await invite(ana))
+    await page.click('main form button')
+    await page.getByRole('checkbox', { name: item }).check()
+    await page.locator('.done .i', { hasText: item }).waitFor()
+    await page.close()
+  }
+  const storageState = await ana.context().storageState()
+  for (const [name, options] of pictures) {
+    for (const colorScheme of ['light', 'dark'] as const) {
+      const page = await browser.newPage({ ...common, baseURL, ...options, colorScheme, storageState })
+      await page.goto('/carrinho/')
+      await page.screenshot({ path: join(docs, `list-${name}-${colorScheme}.png`) })
+      await page.close()
+    }
+  }
+}
+
 async function takePictures(url: string, balancer: string, second: ChildProcess): Promise<void> {
   const browser = await chromium.launch({
-    executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium',
+    executablePath: programs.env.CARRINHO_TEST_CHROMIUM,
     args: ['--no-sandbox', '--disable-background-networking']
   })
   try {
@@ -190,22 +208,16 @@ async function takePictures(url: string, balancer: string, second: ChildProcess)
     if (process.argv.includes('--cluster')) return
     await takeTogetherPictures(browser, url)
     await takeOfflinePictures(browser, url)
-    const context = await browser.newContext({ ...common, baseURL: url })
-    await signUpAndFill(await context.newPage())
-    const storageState = await context.storageState()
-    for (const [name, options] of pictures) {
-      for (const colorScheme of ['light', 'dark'] as const) {
-        const window = await browser.newContext({ ...common, baseURL: url, ...options, colorScheme, storageState })
-        const page = await window.newPage()
-        await page.goto('/carrinho/')
-        await page.screenshot({ path: join(docs, `list-${name}-${colorScheme}.png`) })
-        await window.close()
-      }
-    }
+    await takeListPictures(browser, url)
   } finally {
     await browser.close()
   }
 }
+
+// For these two, nothing is started: only their paths are looked up.
+const programs = await startServers({ wanted: ['chromium', 'haproxy'], installs: false })
+await programs.stop()
+for (const { name, reason } of programs.missing) throw new Error(`${name}: ${reason}`)
 
 spawnSync(process.execPath, [join(root, 'scripts/build.mjs')], { stdio: 'inherit' })
 mkdirSync(docs, { recursive: true })
@@ -227,7 +239,7 @@ function startServer(name: string, port: number): ChildProcess {
   })
 }
 
-/** With the names of the lab's. */
+/** HAProxy, with the names and the address that the lab uses. */
 function startBalancer(port: number, ports: number[]): ChildProcess {
   const file = join(dataDir, 'haproxy.cfg')
   writeFileSync(
@@ -251,7 +263,7 @@ backend webservers
 ${ports.map((port, index) => `  server web0${index + 1} 127.0.0.1:${port}`).join('\n')}
 `
   )
-  return spawn(process.env.HAPROXY ?? 'haproxy', ['-db', '-q', '-f', file], { stdio: 'ignore' })
+  return spawn(programs.env.CARRINHO_TEST_HAPROXY, ['-db', '-q', '-f', file], { stdio: 'ignore' })
 }
 
 const [port, secondPort, balancerPort] = [await freePort(), await freePort(), await freePort()]

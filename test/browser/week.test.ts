@@ -24,7 +24,7 @@ import {
   tickBox
 } from './browser.ts'
 
-/** A folder for stills of each step; without one none are taken. */
+/** `CARRINHO_STILLS=docs/week` takes the pictures of docs/list.md again. */
 const STILLS = process.env.CARRINHO_STILLS
 
 /** Like 3G at its worst, on a phone of five years ago. */
@@ -54,16 +54,15 @@ describe('a week’s shopping', { skip: suiteOptions.skip || (skipWithoutHaproxy
     const look = async (what: string) => {
       if (!STILLS) return
       mkdirSync(STILLS, { recursive: true })
-      await page.screenshot({ path: `${STILLS}/${String(++still).padStart(2, '0')}-${what}.png`, fullPage: true })
+      await page.evaluate('scrollTo(0, 0)')
+      await page.screenshot({ path: `${STILLS}/${++still}-${what}.png` })
     }
 
     await page.goto('/')
-    await look('first')
     await page
       .getByRole('link', { name: say('signup.title') })
       .first()
       .tap()
-    await look('signup')
     await sendSignup(page, newAccount())
     await page.getByText(say('list.empty.title')).waitFor()
     await look('empty')
@@ -74,7 +73,6 @@ describe('a week’s shopping', { skip: suiteOptions.skip || (skipWithoutHaproxy
       await eventually(async () => assert.equal(await quickField(page).inputValue(), ''))
     }
     await write('2 kg laranjas @Pingo Doce')
-    await look('one')
     await write('3x leite @Pingo Doce')
     await write('pão @Padaria')
     await write('½ melancia')
@@ -88,7 +86,6 @@ describe('a week’s shopping', { skip: suiteOptions.skip || (skipWithoutHaproxy
       .locator('.panel')
       .getByRole('button', { name: say('list.more') })
       .tap()
-    await look('more')
     // The next tap on a row would only close it.
     await amountButton(page, 'leite').tap()
     const rows = await page.locator('#items li .i').allTextContents()
@@ -97,13 +94,12 @@ describe('a week’s shopping', { skip: suiteOptions.skip || (skipWithoutHaproxy
       if (n === 4) void servers[0]?.kill()
       await tickBox(page, name).tap()
       assert.equal(await tickBox(page, name).isChecked(), true)
-      if (n === 5) await look('shopping')
+      if (n === 2) await look('shopping')
     }
     await eventually(async () => assert.equal(await page.locator('.done li').count(), rows.length))
     await look('bought')
     await page.getByRole('button', { name: say('list.clear') }).tap()
     await page.getByText(say('list.empty.title')).waitFor()
-    await look('cleared')
     await page.reload()
     await page.getByText(say('list.empty.title')).waitFor()
 
@@ -115,7 +111,6 @@ describe('a week’s shopping', { skip: suiteOptions.skip || (skipWithoutHaproxy
     assert.equal(await quickField(page).inputValue(), '2 kg laranjas @Pingo Doce')
     await quickButton(page).tap()
     await seeList(page, ['2 kg laranjas Pingo Doce'])
-    await look('again')
 
     // Each thing that the finger did is one change, a paste and a clearing too, whatever had to be sent again.
     const kinds = await query('select kind, count(*) as times from changes group by kind order by kind')
