@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { allLists, itemIds, makeList, namesOn, press } from '../helper/list-pages.ts'
+import { manyRows } from '../helper/fast.ts'
+import { accountIdOf, allLists, itemIds, makeList, namesOn, press } from '../helper/list-pages.ts'
 import { findInput, findTags, forEachEngine, sharedSite, signedIn, visibleText } from '../helper.ts'
 
 forEachEngine('moving, copying and filling', engine => {
@@ -76,6 +77,27 @@ forEachEngine('moving, copying and filling', engine => {
     const fields = findTags(again, 'input').map(({ name = '', value = '' }): [string, string] => [name, value])
     assert.equal((await client.postRaw('/carrinho/mover', fields)).status, 303)
     assert.deepEqual(await namesOn(site, client, party), ['Leite', 'Pão'])
+  })
+
+  test('a full list is moved a page at a time, and an item’s link opens its page', manyRows, async t => {
+    const client = await signedIn(t, site.server)
+    const party = await makeList(client, 'Festa')
+    const owner = await accountIdOf(site, client)
+    const rows = Array.from({ length: 10_000 }, (_, n) => `(${owner}, 'artigo ${n}', 2, 'Lidl')`)
+    await site.database.query(`insert into compras (id_cliente, tipo, quantidade, local) values ${rows.join()}`)
+    const send = (action: string) => {
+      const [form = ''] = /<form class="sheet".*?<\/form>/s.exec(client.page) ?? []
+      const fields = findTags(form, 'input')
+        .filter(({ type, checked }) => type === 'hidden' || checked !== undefined)
+        .map(({ name = '', value = '' }): [string, string] => [name, value])
+      return client.postRaw('/carrinho/mover', [...fields, ['to', String(party)], ['do', action]])
+    }
+    const { text } = await client.get(`/carrinho/mover?artigo=${(await itemIds(client)).at(-1)}`)
+    await send('todos')
+    assert.equal((await send('mover')).status, 303)
+    const moved = await namesOn(site, client, party)
+    assert.deepEqual([moved.length, moved[0]], [1000, 'artigo 0'])
+    assert.equal(findTags(text, 'a').find(({ rel }) => rel === 'prev')?.href, '/carrinho/mover?pagina=9')
   })
 
   test('a template fills a list, and adds up what is there already', async t => {

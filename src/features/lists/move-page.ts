@@ -8,13 +8,16 @@ import { baseOf, nameOfList } from '../../http/list-door.ts'
 import { nothingWrong, respond, type Wrong } from '../../http/respond.ts'
 import { newKey } from '../../keys.ts'
 import { suffices } from '../../lists/access.ts'
-import { findNamed, listIdOf, parseIds } from '../../lists/ids.ts'
+import { findNamed, listIdOf, parseId, parseIds } from '../../lists/ids.ts'
 import type { Carts } from '../../lists/items.ts'
 import { parseListRef } from '../../lists/list-schema.ts'
 import type { Lists } from '../../lists/lists.ts'
 import { amountBeside } from '../../lists/quantity.ts'
 
-const moveForm: AnyForm = { fields: {}, hidden: ['operation', 'to', 'do'], repeated: ['id'] }
+const moveForm: AnyForm = { fields: {}, hidden: ['operation', 'to', 'do', 'pagina'], repeated: ['id'] }
+
+/** Items on one page. The ids of a full list would not fit into one request. */
+const PAGE_SIZE = 1000
 
 interface Chosen {
   ids: readonly number[]
@@ -30,10 +33,21 @@ export function movePage(pages: FastifyInstance, { lists, carts }: { lists: List
     const all = await lists.all(db, list.actorId)
     if (!view) throw notFound()
     const here = findNamed(all, list.id)
+    const { pagina } = request.method === 'POST' ? fieldsOf(request) : (request.query as RawForm)
+    const pageCount = Math.ceil(view.items.length / PAGE_SIZE)
+    const firstChosen = Math.max(
+      view.items.findIndex(({ id }) => id === chosen.ids[0]),
+      0
+    )
+    const pageNumber = Math.min(parseId(pagina) ?? Math.floor(firstChosen / PAGE_SIZE) + 1, pageCount)
+    const shown = view.items.slice((pageNumber - 1) * PAGE_SIZE, pageNumber * PAGE_SIZE)
     return reply.page('move', {
+      pageNumber,
+      newer: pageNumber > 1 ? `${list.base}/mover?pagina=${pageNumber - 1}` : null,
+      older: pageNumber < pageCount ? `${list.base}/mover?pagina=${pageNumber + 1}` : null,
       base: list.base,
       name: nameOfList(request, view.list),
-      items: view.items.map(({ id, type, thousandths, unit, shop, doneAt }) => ({
+      items: shown.map(({ id, type, thousandths, unit, shop, doneAt }) => ({
         id,
         type,
         shop,
