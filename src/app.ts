@@ -62,6 +62,7 @@ import type { Files } from './files/files.ts'
 import { lazySerializers } from './http/api/schemas.ts'
 import { answerProblem, api, isOfApi } from './http/api/scope.ts'
 import { assets, readAssetNames } from './http/assets.ts'
+import { logBackgroundFailure } from './http/background-log.ts'
 import { csrf } from './http/csrf.ts'
 import { answerBarely, errorPages, failureLog } from './http/error-pages.ts'
 import { floodLog } from './http/flood-log.ts'
@@ -190,7 +191,7 @@ export async function buildApp({
   const pictures = pictureRules(store, files)
   const room = uploadRoom({ bytes: MAX_SENT_MB * MEGABYTE, heldBytes: 3 * MAX_SENT_MB * MEGABYTE, ofAccount: 2 })
   const history = historyRules(store)
-  const tokens = tokenRules(store, error => app.log.debug({ err: error }, 'the use of a token was not noted'))
+  const tokens = tokenRules(store, logBackgroundFailure(app, 'the use of a token was not noted'))
 
   const describeApi = await api(app, {
     config,
@@ -242,7 +243,7 @@ export async function buildApp({
     await invitationPage(site, { sharing, isSignupOpen: config.signup === 'open' })
     await guestPage(site, { carts, sharing })
     languageChoice(site)
-    const watcher = listWatcher(store, error => app.log.debug({ err: error }, 'lists were not looked at'))
+    const watcher = listWatcher(store, logBackgroundFailure(app, 'lists were not looked at'))
     liveStream(site, { lifecycle, tokens, watcher })
     apiPage(site, { describe: describeApi, limit: config.apiLimit })
     serverPage(site, { lifecycle, store })

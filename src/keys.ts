@@ -1,4 +1,4 @@
-import { hash, randomUUID } from 'node:crypto'
+import { hash, randomBytes } from 'node:crypto'
 
 /** SHA-256 of the parts, told apart from each other, as 43 characters. */
 export function digest(...parts: (string | number)[]): string {
@@ -10,5 +10,5 @@ export function digest(...parts: (string | number)[]): string {
   return hash('sha256', text, 'base64url')
 }
 
-/** A random key of 22 characters. It is made from a UUID because Node buffers the randomness for those. */
-export const newKey = (): string => Buffer.from(randomUUID().replaceAll('-', ''), 'hex').toString('base64url')
+/** A new key: 128 random bits as 22 characters. */
+export const newKey = (): string => randomBytes(16).toString('base64url')

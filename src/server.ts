@@ -9,6 +9,7 @@ import { ConfigError } from './errors.ts'
 import { startDatabaseMonitor } from './features/cluster/database-monitor.ts'
 import { startPeers } from './features/cluster/peers.ts'
 import { openFiles } from './files/files.ts'
+import { logBackgroundFailure } from './http/background-log.ts'
 import { createMetrics } from './http/metrics.ts'
 import { logStore } from './http/store-log.ts'
 import { Lifecycle } from './lifecycle.ts'
@@ -92,7 +93,7 @@ export async function openSite(config: Config, logStream: DestinationStream): Pr
     }
   })
 
-  const peers = startPeers(store, lifecycle, error => app.log.debug({ err: error }, 'no heartbeat'))
+  const peers = startPeers(store, lifecycle, logBackgroundFailure(app, 'no heartbeat'))
   const stopMonitor = startDatabaseMonitor(
     store,
     lifecycle,

@@ -60,4 +60,10 @@ describe('a workbook', () => {
     assert.deepEqual(await decodeFile(bytes.subarray(0, bytes.length / 2)), { why: { key: 'file.zip' } })
     assert.deepEqual(await decodeFile(bytes.subarray(0, bytes.length - 30)), { why: { key: 'file.sheet' } })
   })
+
+  test('that is small, but has very many sheets or repeats a long text, is refused', async () => {
+    const many = Array.from({ length: 51 }, (_, index) => ({ name: `Casa ${index}`, rows: [['Sal']] }))
+    const repeating = [{ name: 'Casa', rows: Array.from({ length: 400 }, () => ['sal '.repeat(4000)]) }]
+    for (const sheets of [many, repeating]) assert.ok('why' in (await decodeFile(await writeXlsx({ sheets }))))
+  })
 })

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { siteWithMail } from '../helper/mailbox.ts'
-import { eventually, signedIn } from '../helper.ts'
+import { eventually, Program, signedIn, tokenFor } from '../helper.ts'
 
 describe('the log warns when the database refuses', () => {
   const site = siteWithMail('sqlite')
@@ -24,5 +24,13 @@ describe('the log warns when the database refuses', () => {
     await refuseUpdates('mails')
     await ana.post('/recuperar', { email: ana.account.email })
     await warned('the mails to be sent could not be read or written')
+  })
+
+  test('to note that a token was used', async t => {
+    const { account } = await signedIn(t, site.server)
+    const program = new Program(site.server, await tokenFor(site, account.email, 'read'))
+    await refuseUpdates('tokens')
+    assert.equal((await program.get('/lists')).status, 200)
+    await warned('the use of a token was not noted')
   })
 })

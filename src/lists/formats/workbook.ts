@@ -3,7 +3,7 @@ import { type CellValue, readXlsx, streamXlsxRows } from 'hucre/xlsx'
 import Papa from 'papaparse'
 import { MAX_ITEMS } from '../item-schema.ts'
 import { tooMany } from './gathering.ts'
-import { MAX_LINES, type NotRead } from './lists-in-file.ts'
+import { MAX_FILE, MAX_LINES, type NotRead } from './lists-in-file.ts'
 import { asSheet } from './sheets.ts'
 
 /** Makes text of an .xlsx, as if it had been copied out of the spreadsheet. */
@@ -18,6 +18,9 @@ const MAX_CELLS = 100
 /** A title, a header, and what was written below the items. */
 const MAX_ABOVE = 100
 
+/** The library reads the shared parts of a workbook again for each sheet. */
+const MAX_SHEETS = 50
+
 const ENTRY = Buffer.from('PK\x01\x02', 'latin1')
 
 /** Adds up the sizes in the zip's directory. An entry that is larger than it claims is not unpacked. */
@@ -30,7 +33,8 @@ function unpackedSize(bytes: Buffer): number {
 }
 
 export async function textOfWorkbook(bytes: Buffer): Promise<{ text: string } | NotRead> {
-  if (unpackedSize(bytes) > MAX_UNPACKED) return tooMany
+  const unpacked = unpackedSize(bytes)
+  if (unpacked > MAX_UNPACKED) return tooMany
   try {
     const names: { name: string; index: number }[] = []
     await readXlsx(bytes, {
@@ -39,10 +43,15 @@ export async function textOfWorkbook(bytes: Buffer): Promise<{ text: string } | 
         return false
       }
     })
+    if (names.length > MAX_SHEETS || names.length * unpacked > 2 * MAX_UNPACKED) return tooMany
+    let length = 0
     const sheets: string[] = []
     for (const { name, index } of names) {
       const rows = await rowsOf(bytes, index)
       if (!rows) return tooMany
+      // Any number of cells may refer to one long text.
+      for (const row of rows) for (const cell of row) length += cell.length + 1
+      if (length > MAX_FILE) return tooMany
       if (rows.length > 0) sheets.push(asSheet(name, asText(rows)))
     }
     return sheets.length > 0 ? { text: sheets.join('\n') } : { why: { key: 'file.empty' } }
