@@ -185,13 +185,16 @@ export const memberStore = {
         .where(and(eq(invitations.id, id), isOpenLink(now)))
     ).affectedRows > 0,
 
-  /** Revokes guest links, and reusable links that were used: a removed member may have one, and could come back by it. */
-  revokeShared: async (tx: Db, listId: number, now: number): Promise<void> => {
+  /**
+   * Revokes guest links, and reusable links that were used: a member who loses a role may know one, and could get it back by it.
+   * @param role revokes only the links that give this role
+   */
+  revokeShared: async (tx: Db, listId: number, now: number, role?: MemberRole): Promise<void> => {
     const isKnown = or(eq(invitations.isGuest, 1), and(eq(invitations.isReusable, 1), isNotNull(invitations.usedAt)))
     await tx
       .update(invitations)
       .set({ revokedAt: now })
-      .where(and(eq(invitations.listId, listId), isKnown, isOpenLink(now)))
+      .where(and(eq(invitations.listId, listId), isKnown, isOpenLink(now), role && eq(invitations.role, role)))
   },
 
   /** Revokes a link. Returns whether it belonged to this list and was still open. */

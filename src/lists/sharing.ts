@@ -227,6 +227,7 @@ export function sharingRules({ changes, members, accounts, history }: Store) {
         if (role === null) await members.remove(tx, open.id, memberId)
         else await members.setRole(tx, open.id, memberId, role)
         if (role === null && actorId !== memberId) await members.revokeShared(tx, open.id, asked.at)
+        if (role === 'reader' && before === 'writer') await members.revokeShared(tx, open.id, asked.at, 'writer')
         return roleChange(tx, memberId, before, role)
       })
       return resultOf(outcome)

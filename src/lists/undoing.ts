@@ -37,14 +37,16 @@ const MAX_TICKS = 100
 
 const no = (status: NotUndone['status']) => new CalledOff<NotUndone>({ status })
 
-/** Changes of the list itself that can be undone. Deleting and restoring it have rules of their own. */
+/** These changes of the list itself can be undone although they touch no item. */
 const LIST_SETTINGS: readonly ChangeKind[] = ['rename', 'template', 'away', 'back']
 /** Going back to a version concerns the items alone: these changes stay in force. */
 const NOT_OF_ITEMS: ChangeKind[] = [...LIST_SETTINGS, 'make', 'drop', 'restore', 'member']
 
 /** Only the owner may change the list itself, so only the owner may undo that. */
 const isUndoable = ({ detail, kind }: Change, role: Role): boolean =>
-  detail.list ? role === 'owner' && LIST_SETTINGS.includes(kind) : detail.items.some(isTouched)
+  detail.list
+    ? role === 'owner' && (LIST_SETTINGS.includes(kind) || detail.items.some(isTouched))
+    : detail.items.some(isTouched)
 
 /** Whether an undo may be tried. It still fails if the same items were changed since. */
 export const canUndo = (change: Change, role: Role): boolean =>

@@ -38,13 +38,15 @@ forEachEngine('a shared list', engine => {
     }
   })
 
-  test('that was restored cannot be deleted again by an undo', async () => {
+  test('that was restored is deleted again by its owner’s undo alone, and can be restored once more', async () => {
     const list = await newList()
     const writer = await addWriter(list)
     await add(list, thing('Bolo'))
     await one.lists.remove(one.db, list)
     const restored = versionOf(await one.lists.restore(one.db, list))
-    for (const who of [writer, list]) assert.equal((await one.history.undo(one.db, who, restored)).status, 'notThere')
+    assert.equal((await one.history.undo(one.db, writer, restored)).status, 'notThere')
+    assert.equal((await one.history.undo(one.db, list, restored)).status, 'done')
+    assert.equal((await one.lists.restore(one.db, list)).status, 'done')
     assert.deepEqual(await names(list), ['Bolo 2'])
   })
 
@@ -58,6 +60,22 @@ forEachEngine('a shared list', engine => {
     const undone = (await historyOf(list)).filter(({ undoneBy }) => undoneBy !== null).map(({ kind }) => kind)
     assert.deepEqual(undone, ['add'])
     assert.equal((await one.history.undo(one.db, list, renamed)).status, 'done')
+  })
+
+  test('cannot be written again through a known link by somebody who was made a reader', async () => {
+    const list = await newList()
+    const [token, member] = [await invite(list, true), await site.addAccount()]
+    for (const role of ['reader', 'writer'] as const)
+      await sharing().invite(one.db, list, { ...terms, role, isGuest: true })
+    await sharing().accept(one.db, member, token)
+    await sharing().setRole(one.db, list, member, 'reader')
+    await sharing().setRole(one.db, await one.store.members.accessTo(one.db, member, list.id), member, null)
+    assert.equal((await sharing().accept(one.db, member, token)).status, 'revoked')
+    const open = await sharing().invitations(one.db, list)
+    assert.deepEqual(
+      open.map(({ role }) => role),
+      ['reader']
+    )
   })
 
   test('gives no link for the key of an invitation with other terms', async () => {
