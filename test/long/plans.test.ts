@@ -188,6 +188,7 @@ async function askAll(store: Store): Promise<string[]> {
     await history.page(db, where, { before: 10, limit: 10 })
     await history.page(db, where, { before: 10, limit: 10, itemId: item.id })
     await pictures.ofList(db, where, hash)
+    await pictures.ofList(db, { ...where, actorId: id + 1 }, hash)
   }
   await items.uidsOf(db, id, [item.id])
   await items.tickedBy(db, other.id, id)

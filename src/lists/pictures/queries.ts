@@ -1,7 +1,7 @@
-import { and, asc, count, eq, getTableColumns, gt, gte, inArray, like, or } from 'drizzle-orm'
+import { and, asc, count, eq, exists, getTableColumns, gt, gte, inArray, like, or } from 'drizzle-orm'
 import { type Db, padded } from '../../store/db.ts'
 import { accounts, changes, fileFolders, items, lists, pictures } from '../../store/tables.ts'
-import { isList, type ListRef } from '../access.ts'
+import { isList, type ListRef, placeOfItems } from '../access.ts'
 import type { Item } from '../rows.ts'
 import { hashesIn } from './hashes.ts'
 
@@ -15,9 +15,23 @@ const isOne = (accountId: number, hash: string) => and(eq(pictures.accountId, ac
 
 /** `pictures`, and in which folders servers keep their files. */
 export const pictureStore = {
-  /** The files of a picture, for whoever may see a list: they are of its owner, and nobody else sees them. */
+  /** The files of a picture. The list's owner gets any picture of the account, a member only those in this list's items or history. */
   async ofList(db: Db, list: ListRef, hash: string): Promise<Pick<PictureRow, 'hash' | 'smallHash'> | undefined> {
-    const owner = db.select({ id: lists.ownerId }).from(lists).where(isList(list))
+    const { ownerId, actorId = ownerId } = list
+    const inItem = and(
+      eq(items.accountId, lists.ownerId),
+      eq(items.listId, placeOfItems),
+      like(items.pictures, `%${hash}%`)
+    )
+    const inChange = and(eq(changes.listId, lists.id), like(changes.detail, `%${hash}%`))
+    const isShown = or(
+      exists(db.select({ id: items.id }).from(items).where(inItem)),
+      exists(db.select({ id: changes.listId }).from(changes).where(inChange))
+    )
+    const owner = db
+      .select({ id: lists.ownerId })
+      .from(lists)
+      .where(and(isList(list), actorId === ownerId ? undefined : isShown))
     const [found] = await db
       .select(files)
       .from(pictures)
