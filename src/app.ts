@@ -240,7 +240,7 @@ export async function buildApp({
     const openId = openIdParts(config)
     if (openId) await openIdLogin(site, { ...openId, accounts, maySignUp: signupDoor(config, sharing) })
     await resetPages(site, { config, accounts })
-    await invitationPage(site, { sharing, isSignupOpen: config.signup === 'open' })
+    await invitationPage(site, { sharing })
     await guestPage(site, { carts, sharing })
     languageChoice(site)
     const watcher = listWatcher(store, logBackgroundFailure(app, 'lists were not looked at'))

@@ -41,20 +41,24 @@ export const parseListId = (text: string): ListId | undefined =>
   text === 'first' ? 'first' : text === '0' ? 0 : parseId(text)
 
 /** The list that a route names; one without `:list` is about the first. @throws AppError not_found, not_allowed */
-export async function findList(
-  { account, db, method, params, routeOptions }: FastifyRequest,
-  { readId, baseOf }: Addresses = ofPages
-): Promise<RequestList> {
-  const { list } = params as { list?: string }
+export async function findList(request: FastifyRequest, { readId, baseOf }: Addresses = ofPages): Promise<RequestList> {
+  const { list } = request.params as { list?: string }
   const id = list === undefined ? 'first' : readId(list)
-  if (!account || id === undefined) throw notFound()
+  if (id === undefined) throw notFound()
+  return { ...(await getAccess(request, id)), base: baseOf(id) }
+}
+
+/** Checks that the account has the role on this list that the route needs. @throws AppError not_found, not_allowed */
+export async function getAccess(
+  { account, db, method, routeOptions }: FastifyRequest,
+  id: ListId
+): Promise<ListAccess> {
+  if (!account) throw notFound()
   const access = await memberStore.accessTo(db, account.id, id)
   const isRead = method === 'GET' || method === 'HEAD'
-  if (!suffices(access.role, routeOptions.config.needs ?? (isRead ? 'reader' : 'writer'))) {
-    const [owner] = await memberStore.ofList(db, Number(id))
-    throw notAllowed(owner?.name ?? '')
-  }
-  return { ...access, base: baseOf(id) }
+  const needed = routeOptions.config.needs ?? (isRead ? 'reader' : 'writer')
+  if (!suffices(access.role, needed)) throw notAllowed(access.owner ?? '')
+  return access
 }
 
 /** Sets `request.list` before a handler of this scope runs. */

@@ -123,6 +123,7 @@ export async function views(
       lastList: account && lastListOf(request, account.id) !== undefined ? '/listas/ultima' : '/carrinho/',
       serverLine: config.serverLine,
       clusterPage: config.clusterPage,
+      signupOpen: config.signup === 'open',
       openId,
       databaseNode: request.db.node ?? null,
       flash: flash ? flashOnPage(flash, t) : null,

@@ -344,8 +344,9 @@ forEachEngine(
       const client = new Client(t, site.server)
       const page = await client.get('/signup')
       assert.ok([403, 404].includes(page.status), `answered ${page.status}`)
-      await client.get('/login')
-      assert.ok(!client.page.includes('href="/signup'))
+      for (const path of ['/', '/signup', '/login']) {
+        assert.doesNotMatch((await client.get(path)).text, /(href|action)="\/signup/, path)
+      }
       const reply = await client.post('/signup', { ...newAccount() })
       assert.ok([403, 404].includes(reply.status), `answered ${reply.status}`)
     })

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { translator } from '../../src/i18n/index.ts'
 import { type ApiList, apiSite, assertProblem, forEachEngine, namesOf } from '../helper.ts'
 
 interface Imported {
@@ -32,6 +33,18 @@ forEachEngine('the API of files', engine => {
     assert.equal(again.headers['idempotency-replayed'], 'true')
     assert.deepEqual(again.json(), made.json())
     assertProblem(await program.post('/import?name=Outra', undefined, key), 422, 'key_reused')
+  })
+
+  test('explains a line in the language of its problems: English, unless another is asked for', async t => {
+    const { program } = await member(t)
+    for (const [asked, language] of [
+      ['*', 'en'],
+      ['es', 'es']
+    ] as const) {
+      const file = { headers: { ...text.headers, 'accept-language': asked }, raw: 'Artigo;Quantidade\nsal;1\n;2' }
+      const { unread } = (await program.post('/import?preview=true', undefined, file)).json() as Imported
+      assert.equal(unread[0]?.detail, translator(language)('file.noName'))
+    }
   })
 
   test('writes one list, or all, as each kind of file', async t => {

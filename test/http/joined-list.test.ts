@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { translator } from '../../src/i18n/index.ts'
 import { visibleText } from '../helper/html.ts'
-import { join } from '../helper/invitations.ts'
+import { accept, invite, join } from '../helper/invitations.ts'
 import { sharedSite, signedIn } from '../helper.ts'
 
 const site = sharedSite('sqlite')
@@ -29,4 +29,20 @@ test('a reader is not asked to write, and sees no button that does nothing', asy
   const [rows = ''] = /<form id="items".*?<\/form>/s.exec((await rui.get(list)).text) ?? []
   assert.match(rows, /Leite/)
   assert.doesNotMatch(rows, /<button/)
+})
+
+test('only its owner is offered to bring an archived list back', async t => {
+  const [ana, rui] = [await signedIn(t, site.server), await signedIn(t, site.server)]
+  const base = String((await ana.post('/listas/', { name: 'Festa' })).headers.location).slice(0, -1)
+  await accept(rui, await invite(ana, {}, base))
+  await ana.post(`${base}/guardar`)
+  assert.match((await ana.get('/listas/')).text, /\/repor"/)
+  assert.doesNotMatch((await rui.get('/listas/')).text, /\/repor"/)
+})
+
+test('a reader who fills the list from another is refused as for any other change', async t => {
+  const [ana, rui] = [await signedIn(t, site.server), await signedIn(t, site.server)]
+  const to = (await join(ana, rui, { role: 'reader' })).replace('/listas/', '')
+  await rui.addItem()
+  assert.equal((await rui.post('/listas/encher', { from: 'first', to })).status, 403)
 })

@@ -38,8 +38,7 @@ export function loginPage(app: FastifyInstance, { config, accounts }: { config: 
       fields: loginForm.fields,
       form: { email: typed(raw, 'email'), next: safeNext(raw.next) },
       ...wrong,
-      hasMail: config.mail !== undefined,
-      signupOpen: config.signup === 'open'
+      hasMail: config.mail !== undefined
     })
 
   app.get<{ Querystring: RawForm }>('/login', async (request, reply) => {

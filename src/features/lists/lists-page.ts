@@ -3,7 +3,7 @@ import { notFound } from '../../errors.ts'
 import { type RawForm, typed } from '../../fields.ts'
 import { pageKey, refuseButton, refuseForm } from '../../http/actions.ts'
 import { fieldsOf } from '../../http/forms.ts'
-import { baseOf, lastListOf, nameOfList } from '../../http/list-door.ts'
+import { baseOf, getAccess, lastListOf, nameOfList } from '../../http/list-door.ts'
 import { getAccount } from '../../http/members.ts'
 import { nothingWrong, respond, type Wrong } from '../../http/respond.ts'
 import { searchForm } from '../../http/search-form.ts'
@@ -12,7 +12,6 @@ import { listIdOf } from '../../lists/ids.ts'
 import type { Carts, ListInfo } from '../../lists/items.ts'
 import { listButtons, listForm, parseListRef } from '../../lists/list-schema.ts'
 import type { Lists } from '../../lists/lists.ts'
-import { memberStore } from '../../lists/member-queries.ts'
 
 const PAGE = '/listas/'
 const SHORT = { compress: false } as const
@@ -89,7 +88,7 @@ export function listsPage(app: FastifyInstance, { lists, carts }: { lists: Lists
     const [from, to] = [parseListRef(fields.from), parseListRef(fields.to)]
     if (from === undefined || to === undefined) throw notFound()
     const goTo = `${baseOf(to)}/`
-    const list = await memberStore.accessTo(request.db, getAccount(request).id, to)
+    const list = await getAccess(request, to)
     const result = await carts.fill(request.db, list, from, pageKey(fields, 'fill', from, to))
     if (result.status === 'nothing') {
       return respond(request, reply, {

@@ -12,10 +12,7 @@ import type { Invitation, Sharing } from '../../lists/sharing.ts'
 import { sharingButtons } from './forms.ts'
 
 /** What a link invites to, for whoever has it, and the button that accepts. */
-export async function invitationPage(
-  site: FastifyInstance,
-  { sharing, isSignupOpen }: { sharing: Sharing; isSignupOpen: boolean }
-): Promise<void> {
+export async function invitationPage(site: FastifyInstance, { sharing }: { sharing: Sharing }): Promise<void> {
   await site.register(async pages => {
     await linkScope(pages)
 
@@ -32,7 +29,7 @@ export async function invitationPage(
       const { owner, list, role, closed } = invitation
       const isMember = account ? await sharing.isMember(db, invitation, account.id) : false
       return reply.page('invited', {
-        ...{ owner, role, token, isMember, isSignupOpen, closed: closed ?? null },
+        ...{ owner, role, token, isMember, closed: closed ?? null },
         name: nameOfList(request, { name: list, isFirst: false, owner }),
         base: `/listas/${invitation.listId}`,
         operation: newKey(),

@@ -5,11 +5,11 @@ import { answers, OF_WRITES, ref } from '../../http/api/answers.ts'
 import { getCaller } from '../../http/api/bearer.ts'
 import { listParams } from '../../http/api/items.ts'
 import { listAsJson } from '../../http/api/lists.ts'
-import { invalid, Problem } from '../../http/api/problem.ts'
+import { apiLanguageOf, invalid, Problem } from '../../http/api/problem.ts'
 import { keyOf, replayed, writeHeaders } from '../../http/api/request.ts'
-import { translateFor } from '../../http/language.ts'
 import { refusal } from '../../http/refusals.ts'
 import { rawUploads, type Upload, type UploadRoom } from '../../http/uploads.ts'
+import { translator } from '../../i18n/index.ts'
 import { ownList } from '../../lists/access.ts'
 import { decodeFile } from '../../lists/formats/decode.ts'
 import {
@@ -117,15 +117,16 @@ export function transferApi(api: FastifyInstance, { carts, lists, importing, sho
         const { preview, name = '', decimal } = request.query as Static<typeof importQuery>
         const known = await shops.known(request.db, getCaller(request).account.id)
         const read = await readBody(request.body, { ...(decimal && { decimal: decimal as Decimal }), shops: known })
+        const t = translator(apiLanguageOf(request))
         const remarksOf = (all: readonly Remark[]) =>
           all.map(({ line, text, why }) => ({
             ...{ line: line ?? null, text },
-            detail: translateFor(request)(why.key, why.params)
+            detail: t(why.key, why.params)
           }))
         const remarks = { unread: remarksOf(read.unread), doubts: remarksOf(read.doubts) }
         if (preview === 'true') return reply.send({ lists: read.lists.map(asPreview), ...remarks })
 
-        const named = listForm.check({ name: name || translateFor(request)('lists.new') })
+        const named = listForm.check({ name: name || t('lists.new') })
         if (!named.ok) throw invalid({ field: 'name', in: 'query', error: named.errors.name as FieldError })
         if (read.lists.length === 0) throw refused({ key: 'import.nothing' })
         const given = read.lists.map(list => ({ ...list, name: list.name || named.value.name }))

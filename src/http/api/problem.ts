@@ -163,7 +163,7 @@ export function toProblem(raw: unknown): Problem {
 }
 
 /** English, where a program does not say what its people read; Node's own `fetch` says `*`, which names none. */
-const languageOf = (request: FastifyRequest): Language => {
+export const apiLanguageOf = (request: FastifyRequest): Language => {
   const asked = request.headers['accept-language']
   return asked === undefined || ['', '*'].includes(asked.trim()) ? 'en' : negotiateLanguage(asked)
 }
@@ -173,7 +173,7 @@ export function describeProblem(
   { code, statusCode, rest }: Problem,
   request: FastifyRequest
 ): { body: ProblemBody; headers: Record<string, string> } {
-  const language = languageOf(request)
+  const language = apiLanguageOf(request)
   const t = translator(language)
   const { params, text: detail, fields, current, headers } = rest
   // The sentence for people who wait for the one server that has the database is that for any outage.
