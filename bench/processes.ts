@@ -26,6 +26,8 @@ export interface Running {
   readyMs: number
   /** Resident memory in MB, now. */
   residentMb(): number
+  /** The most resident memory so far, in MB. */
+  peakMb(): number
   stop(): Promise<void>
 }
 
@@ -56,14 +58,14 @@ export async function untilReady(port: number, path: string, run: () => ChildPro
     }
     await sleep(5)
   }
+  const statusMb = (field: string) =>
+    Number(new RegExp(`${field}:\\s+(\\d+)`).exec(readFileSync(`/proc/${child.pid}/status`, 'utf8'))?.[1]) / 1024
   return {
     pid: child.pid ?? 0,
     url,
     readyMs: performance.now() - startedAt,
-    residentMb() {
-      const status = readFileSync(`/proc/${child.pid}/status`, 'utf8')
-      return Number(/VmRSS:\s+(\d+)/.exec(status)?.[1]) / 1024
-    },
+    residentMb: () => statusMb('VmRSS'),
+    peakMb: () => statusMb('VmHWM'),
     async stop() {
       child.kill('SIGTERM')
       if (child.exitCode === null) await once(child, 'exit')

@@ -14,6 +14,7 @@ import { freshDatabase } from './database.ts'
 import { allHold, figure, median, printTable, report } from './figures.ts'
 import { EMAIL, fillOwn, fillPostgres, GUESTS, PASSWORD, PHONE_EMAIL } from './fill.ts'
 import { startGuide } from './guide.ts'
+import { measureImports } from './imports.ts'
 import { measurePhone } from './phone.ts'
 import { type Running, start } from './processes.ts'
 import { openMariadb } from './scale-fill.ts'
@@ -27,7 +28,7 @@ const PAGES = 2000
 const OTHERS_ITEMS = 1_000_000
 const LIST_PAGE = 'a signed-in page of 20 items: processor time of the web server'
 /** `npm run bench -- list login` measures these parts only. */
-const PARTS = ['list', 'together', 'login', 'memory', 'visit', 'phone', 'others', 'postgres'] as const
+const PARTS = ['list', 'together', 'imports', 'login', 'memory', 'visit', 'phone', 'others', 'postgres'] as const
 const asked = process.argv.slice(2)
 // On their own: they fill databases for minutes.
 if (asked[0] === 'scale') {
@@ -94,6 +95,7 @@ async function main() {
       }
     }
     if (isAsked('together')) await measureTogether(app, await serve(mariadb))
+    if (isAsked('imports')) await measureImports(() => serve(mariadb))
     if (isAsked('login')) await measureLogin(app, visitor)
     if (isAsked('memory')) reportMemory(app, 'MariaDB')
     if (isAsked('visit')) await measureFirstVisit(app, visitor)
