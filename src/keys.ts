@@ -1,4 +1,4 @@
-import { hash, randomBytes } from 'node:crypto'
+import { hash, randomBytes, randomUUID } from 'node:crypto'
 
 /** SHA-256 of the parts, told apart from each other, as 43 characters. */
 export function digest(...parts: (string | number)[]): string {
@@ -10,5 +10,8 @@ export function digest(...parts: (string | number)[]): string {
   return hash('sha256', text, 'base64url')
 }
 
-/** A new key: 128 random bits as 22 characters. */
-export const newKey = (): string => randomBytes(16).toString('base64url')
+/** A unique key of 22 characters, as every form has one. It is made from a UUID because Node buffers the randomness for those. */
+export const newKey = (): string => Buffer.from(randomUUID().replaceAll('-', ''), 'hex').toString('base64url')
+
+/** A secret, such as that of a link: 128 random bits as 22 characters. A UUID has only 122. */
+export const newSecret = (): string => randomBytes(16).toString('base64url')

@@ -1,4 +1,4 @@
-import { digest, newKey } from '../keys.ts'
+import { digest, newSecret } from '../keys.ts'
 import type { Store } from '../open-store.ts'
 import type { DbSession } from '../store/db-session.ts'
 
@@ -14,7 +14,7 @@ export interface Reset {
 
 /** Makes a link that sets a new password once, within an hour. Its token is told now and never again. */
 export async function makeResetToken({ resets }: Store, db: DbSession, accountId: number): Promise<string> {
-  const token = newKey()
+  const token = newSecret()
   const createdAt = Date.now()
   const row = { hash: digest(token), accountId, createdAt, expiresAt: createdAt + LINK_MS, closedAt: null }
   await db.repeatable(() => resets.add(db, row))

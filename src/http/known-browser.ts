@@ -1,7 +1,7 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { Proof, Recognised, Visitor } from '../accounts/recognition.ts'
 import type { Config } from '../config/config.ts'
-import { newKey } from '../keys.ts'
+import { newSecret } from '../keys.ts'
 import { clientNetwork } from './client-network.ts'
 import { clearCookie, createSigner, keysFor, ownValues, type Signer, setCookie } from './cookies.ts'
 import { languageOf } from './language.ts'
@@ -27,7 +27,7 @@ export function knownBrowsers(app: FastifyInstance, { config }: { config: Config
 
 export function rememberBrowser(request: FastifyRequest, reply: FastifyReply, { account, mark }: Recognised): void {
   const others = proofsOf(request).filter(({ accountId }) => accountId !== account.id)
-  keep(request, reply, [{ accountId: account.id, mark, nonce: newKey() }, ...others].slice(0, MAX_ACCOUNTS))
+  keep(request, reply, [{ accountId: account.id, mark, nonce: newSecret() }, ...others].slice(0, MAX_ACCOUNTS))
 }
 
 /** The account is no more. */

@@ -1,4 +1,4 @@
-import { digest, newKey } from '../keys.ts'
+import { digest, newKey, newSecret } from '../keys.ts'
 import type { Store } from '../open-store.ts'
 import type { Db, DbSession } from '../store/db-session.ts'
 import { CalledOff } from '../store/failures.ts'
@@ -127,7 +127,7 @@ export function sharingRules({ changes, members, accounts, history }: Store) {
       | { status: 'tooManyInvitations' | 'tooManyMembers' }
     > {
       const now = Date.now()
-      const token = newKey()
+      const token = newSecret()
       const id = digest(list.actorId, isGuest ? 'guest link' : 'invite', key)
       const lastsMs = days * DAY_MS
       const unit = async (tx: Db) => {
