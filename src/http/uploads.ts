@@ -57,6 +57,19 @@ const MAX_FIELD_BYTES = 500
 /** Of a form, all but the file. */
 const MAX_FORM_BYTES = 32 * 1024
 
+/** Each chunk costs memory beside its bytes, so a file sent byte by byte would take gigabytes. 32 MB are about 25,000 packets. */
+const MAX_CHUNKS = 200_000
+
+/** Returns a function that is given each chunk of a body, and says whether the body has become too large. */
+function sizeLimit(mostBytes: number): (chunk: Buffer) => boolean {
+  let [bytes, chunks] = [0, 0]
+  return chunk => {
+    bytes += chunk.length
+    chunks += 1
+    return bytes > mostBytes || chunks > MAX_CHUNKS
+  }
+}
+
 export const isUpload = (value: unknown): value is Upload =>
   typeof value === 'object' && value !== null && ('bytes' in value || 'refused' in value)
 
@@ -111,7 +124,7 @@ export function uploads(app: FastifyInstance, room: UploadRoom, { textBytes = 0 
       const form: RawForm = Object.create(null)
       const chunks: Buffer[] = []
       let isOver = false
-      let read = 0
+      const exceeds = sizeLimit(mostBytes)
       const end = (error: Error | null) => {
         if (isOver) return
         isOver = true
@@ -124,11 +137,9 @@ export function uploads(app: FastifyInstance, room: UploadRoom, { textBytes = 0 
         for (const name in form) delete form[name]
         done(error)
       }
-      const count = (chunk: Buffer) => {
-        read += chunk.length
-        if (read > mostBytes) end(tooLarge())
-      }
-      payload.on('data', count)
+      payload.on('data', (chunk: Buffer) => {
+        if (exceeds(chunk)) end(tooLarge())
+      })
       payload.once('error', () => end(badRequest()))
       busboy.on('field', (name: string, value: string, isNameCut: boolean, isCut: boolean) => {
         if (isCut && textBytes > 0) end(tooLarge())
@@ -179,7 +190,7 @@ export function rawUploads(app: FastifyInstance, room: UploadRoom, types: RegExp
     if (!hold(request)) return done(null, { refused: 'busy' })
     const chunks: Buffer[] = []
     let isOver = false
-    let read = 0
+    const exceeds = sizeLimit(room.bytes)
     const end = (error: Error | null, upload?: Upload) => {
       if (isOver) return
       isOver = true
@@ -189,8 +200,7 @@ export function rawUploads(app: FastifyInstance, room: UploadRoom, types: RegExp
     }
     payload.on('data', (chunk: Buffer) => {
       if (isOver) return
-      read += chunk.length
-      if (read > room.bytes) end(null, { refused: 'tooLarge' })
+      if (exceeds(chunk)) end(null, { refused: 'tooLarge' })
       else chunks.push(chunk)
     })
     payload.once('error', () => end(badRequest()))

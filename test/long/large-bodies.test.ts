@@ -129,6 +129,18 @@ forEachEngine(
       }
     })
 
+    test('is refused where it comes a byte at a time, as each chunk costs far more memory than its byte', async t => {
+      for (const [{ path, headers }] of await requests(t)) {
+        const parts = [
+          `${FILE_HEAD.length.toString(16)}\r\n${FILE_HEAD}\r\n`,
+          '1\r\na\r\n'.repeat(400_000),
+          '0\r\n\r\n'
+        ]
+        const sent = { path, headers: { ...headers, 'transfer-encoding': 'chunked' }, parts }
+        assert.match(await answerTo(t, site.server.port, sent), /^HTTP\/1\.1 413 /, path)
+      }
+    })
+
     test('does not cost the answer whoever sends all of it first, also on a connection that closes then', async t => {
       for (const connection of ['keep-alive', 'close']) {
         for (const [{ path, headers }, told] of await requests(t)) {
