@@ -4,7 +4,7 @@ import { type FormField, type RawForm, typed } from '../fields.ts'
 import { isForeign } from './csrf.ts'
 import type { FloodLog } from './flood-log.ts'
 import { translateFor, wantsJson } from './language.ts'
-import { hasRoute, localPath, pageOfForm } from './local-path.ts'
+import { localPath, pageOfForm } from './local-path.ts'
 import { isFile } from './uploads.ts'
 
 /** Whatever went wrong, as an error meant for the person at the other end. */
@@ -54,7 +54,7 @@ const METHODS = ['GET', 'HEAD', 'POST'] as const
 
 function allowedMethods(app: FastifyInstance, request: FastifyRequest): string[] {
   const path = request.url.split('?', 1)[0] ?? '/'
-  return METHODS.filter(method => hasRoute(app, method, path))
+  return METHODS.filter(method => app.hasRoute({ method, url: path }))
 }
 
 async function answerError(error: AppError, request: FastifyRequest, reply: FastifyReply): Promise<unknown> {

@@ -96,7 +96,7 @@ export function forms(app: FastifyInstance): void {
     }
   })
 
-  refusePacked(app)
+  checkBodyHeaders(app)
 
   // Not where Fastify parses it: an error there would reach no page.
   app.addHook('preValidation', (request, _reply, done) => {
@@ -122,9 +122,24 @@ const isPacked = ({ headers }: FastifyRequest): boolean =>
   (headers['content-length'] !== undefined || headers['transfer-encoding'] !== undefined) &&
   !/^(identity)?$/i.test(headers['content-encoding']?.trim() ?? '')
 
-/** Refuses compressed bodies: nothing here unpacks them. */
-export function refusePacked(app: FastifyInstance): void {
+/**
+ * Rewrites a content type with the two parameters that are read here, correctly quoted. Fastify refuses loose spellings such as
+ * `charset=`, which programs may rely on.
+ */
+function wellFormed(contentType: string): string {
+  const [type, ...parameters] = contentType.split(';')
+  const kept = parameters.flatMap(parameter => {
+    const [, name, value] = /^(charset|boundary)\s*=(.*)/i.exec(parameter.trim()) ?? []
+    return value ? `${name}="${value.trim().replace(/^'(.*)'$|"/g, '$1')}"` : []
+  })
+  return [type, ...kept].join('; ')
+}
+
+/** Mends a loosely written content type, and refuses compressed bodies: nothing here unpacks them. */
+export function checkBodyHeaders(app: FastifyInstance): void {
   app.addHook('preParsing', async (request, reply, payload) => {
+    const { headers } = request.raw
+    if (headers['content-type']) headers['content-type'] = wellFormed(headers['content-type'])
     if (!isPacked(request)) return payload
     reply.header('accept-encoding', 'identity')
     throw unsupportedMedia()

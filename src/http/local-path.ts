@@ -1,4 +1,4 @@
-import type { FastifyInstance, FastifyRequest, HTTPMethods } from 'fastify'
+import type { FastifyRequest } from 'fastify'
 
 const HERE = 'http://here.invalid'
 const MAX_LENGTH = 4000
@@ -29,7 +29,3 @@ function resolved(path: string): string | undefined {
     return undefined
   }
 }
-
-/** Whether something answers there, by its own path. The router knows each without the slash at its end. */
-export const hasRoute = (app: FastifyInstance, method: HTTPMethods, path: string): boolean =>
-  app.hasRoute({ method, url: path.replace(/(?<=.)\/$/, '') })

@@ -19,7 +19,7 @@ import { releaseFile } from '../release.ts'
 import type { AssetNames } from './assets.ts'
 import { languageOf } from './language.ts'
 import { lastListOf } from './list-door.ts'
-import { hasRoute, localPath, pageOfForm } from './local-path.ts'
+import { localPath, pageOfForm } from './local-path.ts'
 import { actionIn, type Flash, takeFlash } from './respond.ts'
 
 declare module 'fastify' {
@@ -164,5 +164,5 @@ function pagePath(request: FastifyRequest): string {
   const page = pageOfForm(request)
   if (page !== undefined) return page
   const path = url.split('?', 1)[0] ?? '/'
-  return hasRoute(server, 'GET', path) ? path : '/'
+  return server.hasRoute({ method: 'GET', url: path }) ? path : '/'
 }

@@ -1,5 +1,5 @@
 import type { FastifyInstance } from 'fastify'
-import { decodeBytes, parseQuery, refuseCharset, refusePacked } from '../forms.ts'
+import { checkBodyHeaders, decodeBytes, parseQuery, refuseCharset } from '../forms.ts'
 import { invalid, Problem } from './problem.ts'
 
 /** A route without a body schema takes no body, or `{}`. @throws Problem invalid */
@@ -15,7 +15,7 @@ function refuseMembers(body: unknown): void {
 
 /** JSON in UTF-8, each member of an object once. */
 export function bodies(scope: FastifyInstance): void {
-  refusePacked(scope)
+  checkBodyHeaders(scope)
   scope.removeAllContentTypeParsers()
   const parseJson = scope.getDefaultJsonParser('error', 'error')
   scope.addContentTypeParser(
