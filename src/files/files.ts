@@ -56,7 +56,7 @@ export function openFiles(folder: FilesFolder | undefined, { changed, damaged }:
     limitMs: number
   ): Promise<Answer<J>> => {
     if (!folder) throw new FilesError('off')
-    if (isForeign && job !== 'mark' && job !== 'unmark') throw new FilesError('foreign')
+    if (isForeign && job !== 'mark') throw new FilesError('foreign')
     if (away) {
       if (away.isTried || performance.now() < away.tryAt) throw new FilesError('away', away.code)
       away.isTried = true
@@ -122,7 +122,6 @@ export function openFiles(folder: FilesFolder | undefined, { changed, damaged }:
     /** Leaves a mark, and says whose it does not find. `isNew`: also where none was ever left. @throws FilesError */
     mark: (own: string, others: string[], isNew: boolean): Promise<string[]> =>
       inFolder('mark', { own, others, isNew }, longMs),
-    unmark: (own: string) => inFolder('unmark', { own }, readMs),
 
     /** Notes whether this folder turned out to be a different one from the other servers'. */
     foreign(is: boolean): void {

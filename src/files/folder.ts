@@ -188,5 +188,3 @@ export function mark(folder: string, own: string, others: readonly string[], isN
   }
   return others.filter(id => unlessMissing(() => statSync(markOf(folder, id))) === undefined)
 }
-
-export const unmark = (folder: string, own: string): void => rmSync(markOf(folder, own), { force: true })

@@ -28,8 +28,6 @@ interface Jobs {
   takeAway: { ask: { folder: string; hashes: string[]; putBack: string[] }; answer: undefined }
   /** Leaves this server's mark, tells which of the others' it does not find, and forgets those of long ago. */
   mark: { ask: { folder: string; own: string; others: string[]; isNew: boolean }; answer: string[] }
-  /** Removes this server's mark. */
-  unmark: { ask: { folder: string; own: string }; answer: undefined }
 }
 
 export type JobName = keyof Jobs

@@ -1,4 +1,4 @@
-import { keep, mark, old, read, setAside, takeAway, unmark } from './folder.ts'
+import { keep, mark, old, read, setAside, takeAway } from './folder.ts'
 import type { Answer, Ask, JobName, Order, Report } from './jobs.ts'
 
 // A child process that runs a web server's file jobs one at a time. If the disk hangs, only this process does.
@@ -11,8 +11,7 @@ const jobs: { [J in JobName]: (ask: Ask<J>) => Answer<J> | Promise<Answer<J>> } 
   old: ({ folder, part, olderThanMs, limit }) => old(folder, part, olderThanMs, limit),
   setAside: ({ folder, hashes, olderThanMs }) => setAside(folder, hashes, olderThanMs),
   takeAway: ({ folder, hashes, putBack }) => void takeAway(folder, hashes, putBack),
-  mark: ({ folder, own, others, isNew }) => mark(folder, own, others, isNew),
-  unmark: ({ folder, own }) => void unmark(folder, own)
+  mark: ({ folder, own, others, isNew }) => mark(folder, own, others, isNew)
 }
 
 const tell = (report: Report) => process.send?.(report)

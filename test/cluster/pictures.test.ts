@@ -207,6 +207,27 @@ forEachEngine(
       }
     })
 
+    test('start after a server that stopped while the database could not delete its row', async t => {
+      const FILES_DIR = await tempFolder(t)
+      const database = await freshDatabase(t, engine)
+      const env = { ...database.env, FILES_DIR, FILES_MS: '60000' }
+      const first = await startServer(t, env)
+      await database.query('alter table file_folders rename to away')
+      assert.equal(await first.stop(), 0)
+      await database.query('alter table away rename to file_folders')
+      await withPicture(t, await startServer(t, env))
+      assert.equal((await readdir(join(FILES_DIR, '.servers'))).length, 2)
+    })
+
+    test('start beside a row without a mark, which an older release or a restored backup left', async t => {
+      const database = await freshDatabase(t, engine)
+      await database.query(
+        `insert into file_folders (id, name, unseen, seen_at) values ('x', 'web03', '', ${Date.now() - 18_000})`
+      )
+      await withPicture(t, await startServer(t, { ...database.env, FILES_DIR: await tempFolder(t), FILES_MS: '60000' }))
+      assert.doesNotMatch((await cli(['status'], database.env)).stdout, /web03/)
+    })
+
     test('have to be in one folder: a server with another is refused at its start, and `status` tells', async t => {
       const database = await freshDatabase(t, engine)
       const folders = [await tempFolder(t), await tempFolder(t)] as const

@@ -243,8 +243,6 @@ for (const { commit, hasApi } of releases) {
       }
 
       await run(['migrate'], cliFile, backup)
-      // As if the backup were over 75 s old: until then a server expects the old servers' marks in FILES_DIR.
-      await backup.query('delete from file_folders')
       assert.deepEqual(known(before, await readAll(await startServer(t, { ...env, ...backup.env }))), before)
     })
   })

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises'
 import { ConfigError } from '../../errors.ts'
 import { FilesError } from '../../files/errors.ts'
 import type { Files } from '../../files/files.ts'
@@ -10,6 +11,9 @@ const EVERY_MS = 15_000
 const LIVE_MS = 5 * EVERY_MS
 const LOOK_MS = 2000
 const LAST_MS = 500
+/** The longest time between two heartbeats of a running server. */
+const SILENT_MS = 1.25 * EVERY_MS + LOOK_MS
+const POLL_MS = 250
 
 /** The folders of servers that were seen of late. */
 export const liveFolders = ({ pictures }: Store, db: DbSession, now = Date.now()) => pictures.folders(db, now - LIVE_MS)
@@ -27,8 +31,8 @@ interface Options {
 
 /**
  * Checks that all servers share one folder: each leaves a mark there and looks for the marks of the others. A mark is written
- * before the server's row and removed after it, so a row without a mark means another folder. A server writes its row before it
- * checks, so of two that start together at least one sees the other.
+ * before the server's row and outlasts it, so a running server without a mark has another folder. A server writes its row before
+ * it checks, so of two that start together at least one sees the other.
  * @throws ConfigError when the folder cannot be used, or is not that of the running servers
  */
 export async function watchFolder({ store, files, lifecycle, report }: Options): Promise<FolderWatch | undefined> {
@@ -42,7 +46,7 @@ export async function watchFolder({ store, files, lifecycle, report }: Options):
   const check = async (): Promise<void> => {
     const now = Date.now()
     await files.mark(id, [], !isKnown)
-    const db = store.beginJob('looking for files', LOOK_MS)
+    const db = beginLook(store)
     await db.repeatable(() => store.pictures.heartbeat(db, { id, name, unseen: listed(unseen), seenAt: now }))
     const others = (await liveFolders(store, db, now)).filter(other => other.id !== id)
     let missing = await files.mark(
@@ -51,7 +55,7 @@ export async function watchFolder({ store, files, lifecycle, report }: Options):
       !isKnown
     )
     if (missing.length > 0) {
-      // A server that stopped meanwhile has removed its mark.
+      // A server of an older release removes its mark when it stops, which it may have done meanwhile.
       const still = new Set((await liveFolders(store, db, now)).map(other => other.id))
       missing = missing.filter(other => still.has(other))
     }
@@ -62,12 +66,13 @@ export async function watchFolder({ store, files, lifecycle, report }: Options):
     }
   }
 
-  const leave = async () => {
-    await store.pictures.removeFolder(store.beginJob('looking for files', LAST_MS), id).catch(() => {})
-    await files.unmark(id).catch(() => {})
-  }
+  // The mark stays, because the row stays too if the database is slow or away.
+  const leave = () => store.pictures.removeFolder(store.beginJob('looking for files', LAST_MS), id).catch(() => {})
 
   try {
+    // The folder comes first, so that an unusable one is refused even while the database is away.
+    await files.mark(id, [], true)
+    await forgetStopped(store, files, id)
     await check()
     isKnown = true
   } catch (error) {
@@ -121,6 +126,35 @@ export async function watchFolder({ store, files, lifecycle, report }: Options):
     }
   }
 }
+
+/**
+ * Deletes the rows of servers that have no mark here and do not run. A restored backup has such rows, and an older release leaves
+ * one when it stops while the database is slow.
+ */
+async function forgetStopped(store: Store, files: Files, own: string): Promise<void> {
+  const rows = await liveFolders(store, beginLook(store))
+  const ids = rows.map(row => row.id)
+  const missing = await files.mark(own, ids, true)
+  for (const { id, seenAt } of rows.filter(row => missing.includes(row.id))) {
+    if (await isRunning(store, id, seenAt)) return
+    await store.pictures.removeFolder(beginLook(store), id)
+  }
+}
+
+/** Waits until a server's next heartbeat comes or is overdue. On a cluster the heartbeat in `servers` comes much sooner. */
+async function isRunning(store: Store, id: string, seenAt: number): Promise<boolean> {
+  const since = Date.now()
+  const overdueAt = Math.min(seenAt, since) + SILENT_MS
+  while (Date.now() < overdueAt) {
+    await sleep(POLL_MS)
+    const db = beginLook(store)
+    const seen = [...(await store.pictures.folders(db, seenAt + 1)), ...(await store.servers.seenSince(db, since))]
+    if (seen.some(server => server.id === id)) return true
+  }
+  return false
+}
+
+const beginLook = (store: Store): DbSession => store.beginJob('looking for files', LOOK_MS)
 
 /** Errors that mean a wrong setting, not an outage. */
 const WRONG = new Set(['ENOENT', 'ENOTDIR', 'EACCES', 'EPERM', 'EROFS', 'ENAMETOOLONG'])
