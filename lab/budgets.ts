@@ -18,6 +18,11 @@ export const CUSTOMERS_READY = ms(45_000)
 export const WORKLOAD_END = ms(75_000)
 /** A state that a scenario waits for, such as an address that moves. */
 export const STATE_REACHED = ms(20_000)
+/**
+ * Every list was written through both web servers and both database nodes. After a node was away, all pooled connections lead to
+ * the other one until they are replaced, within 37.5 s; and a customer may be without a signal for 30 s.
+ */
+export const WRITES_SPREAD = ms(120_000)
 /** One command inside a host. */
 export const COMMAND = ms(20_000)
 /** What earlier runs wrote on the shared storage is deleted: tens of thousands of files, one after the other. */

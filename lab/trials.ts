@@ -1,4 +1,4 @@
-import { STATE_REACHED } from './budgets.ts'
+import { WRITES_SPREAD } from './budgets.ts'
 import { type Allowance, describeFailures, mayFail } from './checker/failures.ts'
 import { checkLedger } from './checker/ledger.ts'
 import { checkReads, describeReads } from './checker/reads.ts'
@@ -109,8 +109,10 @@ async function runTrial(
   })
   await stage.pause(2_000)
   // A fault strikes lists that really are in use everywhere, however slow the machine.
-  const spreadBy = Date.now() + STATE_REACHED
+  const since = Date.now()
+  const spreadBy = since + WRITES_SPREAD
   while (countSpread(stage, linesOf(stage, prefix)) < LISTS && Date.now() < spreadBy) await stage.pause(250)
+  stage.observe(`waited ${Date.now() - since} ms for each list to be written everywhere`)
   const rounds: Round[] = []
   const count = Math.min(times, trial.times ?? (hasFigure(trial) ? times : TIMES_WITHOUT_FIGURE))
   for (let round = 0; round < count; round += 1) {
