@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { hash, randomUUID } from 'node:crypto'
 import type { IncomingMessage } from 'node:http'
 import { test } from 'node:test'
+import { GCProfiler, getHeapStatistics } from 'node:v8'
 import fc from 'fast-check'
 import type { FastifyInstance, RouteOptions } from 'fastify'
 import { type Path, type RequestDocument, readingOf } from '../helper/api-bodies.ts'
@@ -12,6 +13,7 @@ import { startOpenIdProvider } from '../helper/openid.ts'
 import { Client, cases, formWith, type Reply, request, sessionCookie, signedIn, tokenFor } from '../helper.ts'
 
 const MOST_MS = 50
+const MOST_MB = 50
 const TRIES = 10
 /** What hashing 10 MB takes a processor on which that is the limit; a slower one has longer by as much. */
 const HASH_MS = 7
@@ -85,6 +87,20 @@ const milliseconds = () => {
   return (user + system) / 1000
 }
 
+/** What a request costs this process, which is its client too. All heap that it allocates counts, even if it is freed again. */
+async function costOf(send: () => Promise<unknown>): Promise<{ ms: number; mb: number }> {
+  const collections = new GCProfiler()
+  collections.start()
+  const [usedBefore, msBefore] = [getHeapStatistics().used_heap_size, milliseconds()]
+  await send()
+  const ms = milliseconds() - msBefore
+  let bytes = getHeapStatistics().used_heap_size - usedBefore
+  for (const { beforeGC, afterGC } of collections.stop().statistics) {
+    bytes += beforeGC.heapStatistics.usedHeapSize - afterGC.heapStatistics.usedHeapSize
+  }
+  return { ms, mb: bytes / 1e6 }
+}
+
 const put = (body: unknown, [name, ...rest]: Path, value: unknown): unknown => {
   if (name === undefined) return value
   if (typeof name === 'number') return [put(Array.isArray(body) ? body[0] : undefined, rest, value)]
@@ -101,7 +117,7 @@ const ordinary = (name: string): string =>
         ? 'uma palavra-passe certa'
         : '1'
 
-test('the longest input of the worst characters takes 50 ms of the processor, in whichever field, parameter or header', async t => {
+test('the longest input of the worst characters takes 50 ms of the processor and 50 MB, in whichever field, parameter or header', async t => {
   const routes: RouteOptions[] = []
   const headers = new Set<string>()
   const asked = new Map<string, Set<string>>()
@@ -125,7 +141,8 @@ test('the longest input of the worst characters takes 50 ms of the processor, in
   }
   const site = await serveHere(t, watch, { ...provider.env, ...mailbox.env })
   const seed = Number(process.env.CARRINHO_TEST_SEED ?? 1)
-  const slow: string[] = []
+  const costly: string[] = []
+  let largest = { mb: 0, told: '' }
   let number = 0
   const bytes = Buffer.alloc(10_000_000, 'a')
   const hashes = Array.from({ length: 10 }, () => {
@@ -134,20 +151,24 @@ test('the longest input of the worst characters takes 50 ms of the processor, in
     return milliseconds() - before
   })
   const most = MOST_MS * Math.max(1, Math.min(...hashes) / HASH_MS)
-  /** Sends each of the known worst and some others, and notes what took too long each time. Beside other work once says little. */
+  /** Sends each of the known worst and some others, and notes what cost too much each time. Beside other work once says little. */
   const attack = async (what: string, prepare: (input: Input) => Promise<() => Promise<Reply>>) => {
     number += 1
     for (const input of [...known, ...fc.sample(inputs, { seed: seed + number, numRuns: cases(8) })]) {
       const told = `${what}: ${JSON.stringify(input.runs)}`
-      let least = Number.POSITIVE_INFINITY
-      for (let tries = 0; tries < TRIES && least > most; tries++) {
+      let [ms, mb] = [Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY]
+      const isCostly = () => ms > most || mb > MOST_MB
+      for (let tries = 0; tries < TRIES && isCostly(); tries++) {
         const send = await prepare(input)
-        const before = milliseconds()
-        const { status } = await send().catch(error => assert.fail(`${told}: ${error}`))
-        least = Math.min(least, milliseconds() - before)
-        assert.ok(status < 500, `${told} answered ${status}`)
+        const cost = await costOf(async () => {
+          const { status } = await send().catch(error => assert.fail(`${told}: ${error}`))
+          assert.ok(status < 500, `${told} answered ${status}`)
+        })
+        ms = Math.min(ms, cost.ms)
+        mb = Math.min(mb, cost.mb)
       }
-      if (least > most) slow.push(`${Math.round(least)} ms for ${told}`)
+      if (isCostly()) costly.push(`${Math.round(ms)} ms and ${Math.round(mb)} MB for ${told}`)
+      if (mb > largest.mb) largest = { mb, told }
     }
   }
 
@@ -262,5 +283,6 @@ test('the longest input of the worst characters takes 50 ms of the processor, in
       })
     }
   }
-  assert.deepEqual(slow, [], `CARRINHO_TEST_SEED=${seed}`)
+  t.diagnostic(`${number} places; the most memory: ${Math.round(largest.mb)} MB for ${largest.told}`)
+  assert.deepEqual(costly, [], `CARRINHO_TEST_SEED=${seed}`)
 })
