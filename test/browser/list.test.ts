@@ -262,7 +262,7 @@ describe('the list in a browser', suiteOptions, () => {
 
     // What is offered after it comes next, then the way on.
     await keyboard.press('Tab')
-    await seeFocus(page.getByRole('button', { name: say('list.js.undo') }))
+    await seeFocus(page.getByRole('button', { name: say('undo.button') }))
     await keyboard.press('Tab')
     await seeFocus(quickButton(page))
     await quickField(page).focus()

@@ -88,7 +88,7 @@ describe('a list that two people have open', suiteOptions, () => {
       }
     )
     await tickBox(page, 'Produto 1').tap()
-    await page.getByRole('button', { name: say('list.js.undo') }).tap()
+    await page.getByRole('button', { name: say('undo.button') }).tap()
     await page.getByText(say('undo.done')).waitFor()
     await eventually(async () => assert.ok(!(await tickBox(page, 'Produto 1').isChecked())))
     assert.equal(await page.locator('#others').textContent(), '')

@@ -136,7 +136,7 @@ export class ListChanges {
 
   /** Undoes a change by its version, or a waiting entry by its key. The focus then goes to the item `id`. */
   async undo(change: number | string, id?: string): Promise<void> {
-    const undoing = this.send('anular', { version: String(change) }, say('list.js.undo'))
+    const undoing = this.send('anular', { version: String(change) }, say('undo.button'))
     if (typeof change === 'string') await this.list.redraw()
     const json = await undoing
     if (!json) return

@@ -45,7 +45,7 @@ class ToastRegion extends HTMLElement {
     if (action) note.append(this.button('plain act', action.text, action.act))
     if (undo) {
       this.undos.push(undo)
-      const button = this.button('plain act undo', say('list.js.undo'), () => this.undo(undo))
+      const button = this.button('plain act undo', say('undo.button'), () => this.undo(undo))
       button.setAttribute('aria-keyshortcuts', 'Control+Z')
       note.append(button)
     }

@@ -48,7 +48,6 @@ export const items: Texts<typeof pt> = {
   'list.save': 'Save what you ticked',
   'list.less': 'Less',
   'list.more': 'More',
-  'list.js.undo': 'Undo',
   'list.js.ticked': '“{type}” is in the basket.',
   'list.js.unticked': '“{type}” is back on the list.',
   'list.js.counted': '{type}: {amount}.',

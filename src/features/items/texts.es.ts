@@ -48,7 +48,6 @@ export const items: Texts<typeof pt> = {
   'list.save': 'Guardar lo marcado',
   'list.less': 'Menos',
   'list.more': 'Más',
-  'list.js.undo': 'Deshacer',
   'list.js.ticked': '«{type}» está en la cesta.',
   'list.js.unticked': '«{type}» ha vuelto a la lista.',
   'list.js.counted': '{type}: {amount}.',

@@ -46,7 +46,6 @@ export const items = {
   'list.save': 'Guardar o que marcou',
   'list.less': 'Menos',
   'list.more': 'Mais',
-  'list.js.undo': 'Anular',
   'list.js.ticked': '«{type}» está no cesto.',
   'list.js.unticked': '«{type}» voltou à lista.',
   'list.js.counted': '{type}: {amount}.',
