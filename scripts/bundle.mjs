@@ -41,7 +41,7 @@ const LEFT_APART = ['argon2', '@photostructure/sqlite', 'sharp', 'pg-native', 'c
  * it needs it, which may be after a build beside it; the others are asked for by tests and the lab.
  */
 const NAMED = [
-  ...['cli', 'files/worker', 'files/picture', 'lists/formats/workbook'],
+  ...['cli', 'files/worker', 'files/picture', 'lists/formats/workbook', 'lists/formats/read-thread'],
   ...['server', 'open-store', 'config/config', 'store/events']
 ]
 

@@ -65,7 +65,7 @@ export class DbSession extends Db implements QueryContext {
     return this.#deadline
   }
 
-  /** Restarts the deadline, so that the time which the client took to send its request does not count. */
+  /** Restarts the deadline, so that the time taken to receive or parse a request does not count. */
   renew(): void {
     if (!this.#givenUp) this.#deadline = performance.now() + this.#limitMs
   }

@@ -62,6 +62,14 @@ forEachEngine('lists as files', engine => {
     assert.deepEqual(await namesOn(client), [])
   })
 
+  test('a long text is imported whole', async t => {
+    const client = await signedIn(t, site.server)
+    const text = Array.from({ length: 400 }, (_, n) => `2 kg batatas ${n}.`).join('\n')
+    const made = await send(client, { text, name: 'Casa', do: 'import' })
+    const list = await client.get(made.headers.location ?? '')
+    assert.equal(list.text.match(/data-item=/g)?.length, 400)
+  })
+
   test('each sheet of a workbook is a list, also after its text was on the page', async t => {
     const client = await signedIn(t, site.server)
     const bytes = readFileSync(join(root, 'test/formats/files/workbook.xlsx'))

@@ -20,7 +20,7 @@ import {
   type ReadOptions,
   type Remark
 } from '../../lists/formats/lists-in-file.ts'
-import { readLists } from '../../lists/formats/read.ts'
+import { queueRead } from '../../lists/formats/read-queue.ts'
 import type { FileFormat } from '../../lists/formats/write.ts'
 import { firstVersion, type Importing } from '../../lists/importing.ts'
 import { type Carts, MAX_ITEMS } from '../../lists/items.ts'
@@ -117,6 +117,7 @@ export function transferApi(api: FastifyInstance, { carts, lists, importing, sho
         const { preview, name = '', decimal } = request.query as Static<typeof importQuery>
         const known = await shops.known(request.db, getCaller(request).account.id)
         const read = await readBody(request.body, { ...(decimal && { decimal: decimal as Decimal }), shops: known })
+        request.db.renew()
         const t = translator(apiLanguageOf(request))
         const remarksOf = (all: readonly Remark[]) =>
           all.map(({ line, text, why }) => ({
@@ -147,9 +148,11 @@ export function transferApi(api: FastifyInstance, { carts, lists, importing, sho
   })
 }
 
+const busy = (): Problem => new Problem('busy', { headers: { 'retry-after': '5' } })
+
 /** @throws Problem where nothing can be made of it */
 async function readBody({ bytes, refused: why }: Upload = {}, options: ReadOptions = {}): Promise<ReadFile> {
-  if (why === 'busy') throw new Problem('busy', { headers: { 'retry-after': '5' } })
+  if (why === 'busy') throw busy()
   if (why === 'tooLarge') {
     const error: FieldError = { key: 'file.tooLarge', params: { max: MAX_MB } }
     throw new Problem('too_large', { fields: [{ field: 'body', in: 'body', pointer: '', error }] })
@@ -157,7 +160,8 @@ async function readBody({ bytes, refused: why }: Upload = {}, options: ReadOptio
   if (!bytes || bytes.length === 0) throw refused({ key: 'import.nothing' })
   const decoded = await decodeFile(bytes)
   if ('why' in decoded) throw refused(decoded.why)
-  const read = readLists(decoded.text, options)
+  const read = await queueRead(decoded.text, options)
+  if (read === 'busy') throw busy()
   if ('why' in read) throw refused(read.why)
   return read
 }

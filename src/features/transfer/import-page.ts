@@ -12,7 +12,7 @@ import { isFile, NOT_KEPT, type UploadRoom, uploads } from '../../http/uploads.t
 import { newKey } from '../../keys.ts'
 import { decodeFile } from '../../lists/formats/decode.ts'
 import { type Decimal, type FileList, MAX_FILE, MAX_MB, type ReadFile } from '../../lists/formats/lists-in-file.ts'
-import { readLists } from '../../lists/formats/read.ts'
+import { queueRead } from '../../lists/formats/read-queue.ts'
 import { parseVersion } from '../../lists/ids.ts'
 import type { Importing } from '../../lists/importing.ts'
 import { listForm } from '../../lists/list-schema.ts'
@@ -105,7 +105,14 @@ export async function importPage(members: FastifyInstance, { importing, shops, r
       given.name ||= translateFor(request)('lists.new')
       if (given.text.trim() === '') return refuse(TEXT, { key: 'import.nothing' })
       const known = await shops.known(request.db, getAccount(request).id)
-      const read = readLists(given.text, { ...decimalIn(fields), shops: known })
+      const read = await queueRead(given.text, { ...decimalIn(fields), shops: known })
+      request.db.renew()
+      if (read === 'busy') {
+        return respond(request, reply, {
+          ...{ status: 503, error: 'busy', errors: { [TEXT]: { key: 'import.busy' } } },
+          page: wrong => show(reply, given, wrong)
+        })
+      }
       if ('why' in read) return refuse(hasFile ? FILE : TEXT, read.why)
       given.read = read
       if (typed(fields, 'do') !== 'import') {
