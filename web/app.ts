@@ -42,8 +42,7 @@ if (list) {
           () => list.number,
           news => list.hear(news)
         )
-        // Fetches the remaining scripts now, so that the service worker caches them.
-        if (await keepListsHere()) await Promise.all([fetchMorph(), fetchHints()])
+        await keepListsHere(() => Promise.all([fetchMorph(), fetchHints()]))
       })
       .catch(() => {})
   })

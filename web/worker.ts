@@ -146,8 +146,9 @@ async function sendAll(): Promise<void> {
 
 worker.addEventListener<Lasting>('install', event => event.waitUntil(worker.skipWaiting()))
 worker.addEventListener<Lasting>('activate', event => event.waitUntil(worker.clients.claim()))
-worker.addEventListener<Lasting & MessageEvent<{ page: string; assets: string[] }>>('message', event => {
-  event.waitUntil(keepFirst(event, event.data.page, event.data.assets))
+worker.addEventListener<Lasting & MessageEvent<'claim' | { page: string; assets: string[] }>>('message', event => {
+  const { data } = event
+  event.waitUntil(data === 'claim' ? worker.clients.claim() : keepFirst(event, data.page, data.assets))
 })
 worker.addEventListener<Lasting>('sync', event => event.waitUntil(sendAll()))
 worker.addEventListener<Fetch>('fetch', event => {

@@ -288,6 +288,17 @@ describe('without a signal', suiteOptions, () => {
     await seeNothingWaits(page)
   })
 
+  // A hard reload bypasses the worker, as does a page that loads while the worker is activated.
+  test('a page that bypassed the worker is kept, too', async t => {
+    const { page, way } = await openOnce(t)
+    await page.evaluate('caches.keys().then(names => Promise.all(names.map(name => caches.delete(name))))')
+    const devTools = await page.context().newCDPSession(page)
+    await Promise.all([page.waitForEvent('load'), devTools.send('Page.reload', { ignoreCache: true })])
+    await seeKept(page)
+    await way.cut()
+    await openSaved(page)
+  })
+
   test('of a long list the further pages open, too', async t => {
     const way = await tcpProxy(t, site.server.port)
     const options = {

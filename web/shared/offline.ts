@@ -1,15 +1,23 @@
-/** Registers the service worker. False if the browser offers none: it needs HTTPS or localhost. */
-export async function keepListsHere(): Promise<boolean> {
-  if (!('serviceWorker' in navigator)) return false
+/**
+ * Registers the service worker, if the browser offers one: it needs HTTPS or localhost.
+ * @param fetchRest fetches the scripts that the page otherwise loads on demand, so that they are cached too
+ */
+export async function keepListsHere(fetchRest: () => Promise<unknown>): Promise<void> {
+  if (!('serviceWorker' in navigator)) return
   const { serviceWorker } = navigator
   const hasBegun = new Promise(begin => serviceWorker.addEventListener('controllerchange', begin, { once: true }))
-  if (!(await serviceWorker.register('/worker.js'))) return false
-  if (!serviceWorker.controller) await hasBegun
+  if (!(await serviceWorker.register('/worker.js'))) return
+  if (!serviceWorker.controller) {
+    // The worker's own claim misses a page that was still loading then, and a hard reload bypasses the worker.
+    const { active } = await serviceWorker.ready
+    active?.postMessage('claim')
+    await hasBegun
+  }
+  await fetchRest()
   const [page] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[]
-  if (page && page.workerStart > 0) return true
+  if (page && page.workerStart > 0) return
   // This page, and what it uses, came before there was a worker.
   const files = performance.getEntriesByType('resource').map(({ name }) => name)
   const assets = files.filter(name => name.startsWith(`${location.origin}/static/`))
   navigator.serviceWorker.controller?.postMessage({ page: location.href, assets })
-  return true
 }
