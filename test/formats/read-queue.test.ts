@@ -4,7 +4,7 @@ import { setImmediate } from 'node:timers/promises'
 import { readLists } from '../../src/lists/formats/read.ts'
 import { MAX_QUEUED, queueRead } from '../../src/lists/formats/read-queue.ts'
 
-const long = `Artigo;Quantidade\n${'arroz;1.500\n'.repeat(1000)}`
+const long = `Artigo;Quantidade\n${'arroz;1.500\n'.repeat(6000)}`
 
 test('the event loop goes on while a long file is parsed, with the same result', async () => {
   const reading = queueRead(long, { decimal: 'point' })

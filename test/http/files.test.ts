@@ -64,7 +64,7 @@ forEachEngine('lists as files', engine => {
 
   test('a long text is imported whole', async t => {
     const client = await signedIn(t, site.server)
-    const text = Array.from({ length: 400 }, (_, n) => `2 kg batatas ${n}.`).join('\n')
+    const text = Array.from({ length: 400 }, (_, n) => `2 kg batatas ${n}.\n  > ${'novas '.repeat(30)}`).join('\n')
     const made = await send(client, { text, name: 'Casa', do: 'import' })
     const list = await client.get(made.headers.location ?? '')
     assert.equal(list.text.match(/data-item=/g)?.length, 400)

@@ -4,8 +4,8 @@ import type { NotRead, ReadFile, ReadOptions } from './lists-in-file.ts'
 import { readLists } from './read.ts'
 
 const THREAD = new URL(import.meta.url.endsWith('.ts') ? './read-thread.ts' : './read-thread.js', import.meta.url)
-/** A text of so many characters is parsed sooner than a thread starts. */
-const SHORT = 4000
+/** Up to the size of an ordinary form a text is parsed in place, as a thread costs a quarter of a second to start. */
+const SHORT = 64_000
 /** Each queued text stays in memory, even if its sender has gone. */
 export const MAX_QUEUED = 6
 
