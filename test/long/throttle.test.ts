@@ -343,8 +343,7 @@ describe('a crowd that signs up', { skip: engines.find(({ engine }) => engine ==
   test('keeps nobody from logging in', async scope => {
     const database = await freshDatabase(scope, 'sqlite')
     const server = await startServer(scope, database.env)
-    // Few, because logins also wait for each other, which on a busy machine can take the 6 s after which one is refused.
-    const people = await Promise.all(Array.from({ length: 2 }, () => signedIn(scope, server)))
+    const people = await Promise.all(Array.from({ length: 6 }, () => signedIn(scope, server)))
     let isOver = false
     const counts = new Map<number, number>()
     const crowd = Array.from({ length: 210 }, async () => {
@@ -356,7 +355,7 @@ describe('a crowd that signs up', { skip: engines.find(({ engine }) => engine ==
       }
     })
     const logIns = people.map(async ({ account }) => {
-      for (let time = 0; time < 12; time++) await new Client(scope, server).login(account)
+      for (let time = 0; time < 4; time++) await new Client(scope, server).login(account)
     })
     try {
       await Promise.all(logIns)
