@@ -1,14 +1,15 @@
 #!/bin/sh
-# ci.sh [NN…]: engine up, images built, scenarios run for real, engine down again if this started it. Without names:
-# 01 to 08 whole, 09 short, and the faults of nothing-lost that have a figure once each. By hand, because too slow for each change:
-# nothing-lost as a whole (half an hour), nothing-lost-pg (a quarter; 08 has its main fault), stale-reads, and soak (an hour).
-# Each runs once, with --short: the machine may be busy, so pauses are judged by three times their figure. Exit 1 when one fails; the
-# others still run. Ends by itself within LAB_CI_MINUTES.
+# ci.sh [NN…] [-- OPTION…]: starts a Docker engine if none runs, builds the images, runs the scenarios, and stops what it started.
+# Without names it runs 01 to 09 and nothing-lost. The options go to `lab run`, and default to --short. Latency is reported, and
+# fails a scenario only with --enforce-latency. Exits with 1 if a scenario fails; the others still run. Ends within LAB_CI_MINUTES.
 set -u
 
 # As one function: a shell reads its script as it runs, and this one may be edited meanwhile.
 main() {
 cd "$(dirname "$0")/.."
+scenarios=
+while [ $# -gt 0 ] && [ "$1" != -- ]; do scenarios="$scenarios $1"; shift; done
+if [ $# -gt 0 ]; then shift; else set -- --short; fi
 limit=$(( ${LAB_CI_MINUTES:-60} * 60 ))
 began=$(date +%s)
 left() { echo $(( limit - $(date +%s) + began )); }
@@ -45,28 +46,31 @@ note_time images
 lab down --data
 
 # The runner heals and cleans up on TERM; KILL only when it does not.
-run_scenario() { timeout --foreground --kill-after=90 "$(left)" node --import ./scripts/typescript.mjs lab/cli.ts run "$1" --short; }
+run_scenario() { timeout --foreground --kill-after=90 "$(left)" node --import ./scripts/typescript.mjs lab/cli.ts run "$@"; }
 # Told again at the very end, which is what is left of a long log.
 note_failures() {
   # With another LAB_NET or LAB_NAME the reports have a folder of their own.
   result=$(ls -t "lab/reports/$1/result.json" lab/reports/*/"$1/result.json" 2>/dev/null | head -n 1)
   failures="$failures$(node -p '
-    JSON.parse(require("node:fs").readFileSync(process.argv[2])).claims
-      .filter(({ holds }) => !holds)
-      .map(({ claim, evidence }) => `\nlab: ${process.argv[1]} FAILS  ${claim}. Seen: ${evidence}`.slice(0, 600))
-      .join("")' "$1" "$result" 2>/dev/null || printf '\nlab: %s left no report' "$1")"
+    const { claims, enforceLatency } = JSON.parse(require("node:fs").readFileSync(process.argv[2]))
+    claims
+      .filter(({ holds, kind }) => !holds && (kind !== "latency" || enforceLatency))
+      .map(({ claim, evidence }) => `\n${process.argv[1]} FAILS ${claim}. Seen: ${evidence.replace(/\s+/g, " ")}`.slice(0, 600))
+      .join("")' "$1" "$result" 2>/dev/null || printf '\n%s left no report' "$1")"
 }
+skip_scenario() { failed="$failed $1" failures="$failures$(printf '\n%s did not run: %s' "$1" "$2")"; }
 
 passed=0 failed= failures=
-for number in ${*:-01 02 03 04 05 06 07 08 09 nothing-lost}; do
-  [ -e "lab/scenarios/$number.ts" ] || { echo "lab: there is no scenario $number"; failed="$failed $number"; continue; }
-  [ "$(left)" -lt 60 ] && { echo "lab: no time left for scenario $number"; failed="$failed $number"; continue; }
-  if run_scenario "$number"; then passed=$((passed + 1)); else failed="$failed $number"; note_failures "$number"; fi
+for number in ${scenarios:-01 02 03 04 05 06 07 08 09 nothing-lost}; do
+  [ -e "lab/scenarios/$number.ts" ] || { skip_scenario "$number" 'there is no such scenario'; continue; }
+  [ "$(left)" -lt 60 ] && { skip_scenario "$number" 'no time was left'; continue; }
+  if run_scenario "$number" "$@"; then passed=$((passed + 1)); else failed="$failed $number"; note_failures "$number"; fi
   note_time "$number"
 done
 lab report
 finish
-[ -z "$failures" ] || printf '%s\n' "$failures"
+# The file is for the summary of .ci/stages.sh.
+printf '%s\n' "$failures" | grep . | tee -a "${CARRINHO_CI_FAILURES:-/dev/null}"
 echo "lab: seconds: $spent"
 echo "lab: $passed scenarios passed, failed:${failed:- none}, in $(( $(date +%s) - began )) s"
 [ -z "$failed" ]

@@ -14,9 +14,9 @@ const USAGE = `npm run lab -- COMMAND
   list                       the scenarios
   up NN                      starts scenario NN and waits until its site is ready
   run NN [--keep]            runs the experiment and writes its report; what it started it takes down again, unless --keep
-                             --times N: how often nothing-lost and 09 repeat each fault; --short: once, those with a figure,
-                             and in any scenario a pause may be three times as long as its figure;
-                             --only TEXT: those whose name holds it; --minutes N: how long soak lasts
+                             --times N: how often nothing-lost and 09 repeat each fault; --short: once, those with a figure;
+                             --only TEXT: those whose name holds it; --minutes N: how long soak lasts;
+                             --enforce-latency: fail the run when a latency target is missed (for quiet machines)
   down [--data]              takes the lab down; with --data its databases are emptied too
   report [NN] [--to FOLDER]  draws the report of the last run of NN again; without NN, all runs on one page, or as a
                              Markdown page with its plots in a folder
@@ -107,6 +107,7 @@ async function main([command = '', ...args]: string[]): Promise<number> {
     times: takeNumber(args, '--times', 50),
     minutes: takeNumber(args, '--minutes', 240),
     short: takeFlag(args, '--short'),
+    enforceLatency: takeFlag(args, '--enforce-latency'),
     only: takeOption(args, '--only')
   }
   switch (command) {

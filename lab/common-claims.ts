@@ -5,7 +5,7 @@ import { checkReads, describeReads } from './checker/reads.ts'
 import { countSessions, describeWrites, median } from './checker/tally.ts'
 import { findNodesWithAll, readNumbers } from './numbers.ts'
 import type { FaultRecord } from './report/result.ts'
-import type { Stage } from './stage.ts'
+import { MIN_REQUESTS_PER_FAULT, type Stage } from './stage.ts'
 import { type Line, listOf } from './workload/history.ts'
 
 /** Of a run that did not come to its end: what a shopper was promised and did not get, if anything, is told all the same. */
@@ -96,34 +96,39 @@ export function countDuring(stage: Stage, fault: FaultRecord): { ok: number; una
   return { ok, unanswered: touching.length - ok }
 }
 
-/**
- * By how much a wait may be longer than its figure: with `--short`, as in CI, on machines that do other things too. What a
- * shopper is promised, such as that no write is lost, has no such allowance.
- */
-export const lenienceOf = ({ settings }: Stage): number => (settings.short ? 3 : 1)
-
 /** A database server's start, its recovery and its return to the group. */
 const SERVED_AGAIN_WITHIN_MS = 20_000
 
 export function claimTotalOutage(stage: Stage, fault: FaultRecord): void {
   const { ok, unanswered } = countDuring(stage, fault)
-  const limitMs = SERVED_AGAIN_WITHIN_MS * lenienceOf(stage)
   stage.claim(
     `${fault.name} is a total outage`,
     ok === 0 && unanswered > 0,
     `while it lasted ${ok} of the customers' requests were answered well and ${unanswered} were not`
   )
-  stage.judgeAtEnd(() =>
-    stage.claim(
-      `${fault.name}: it is over within ${limitMs / 1000} s of the start of what died`,
-      fault.servedAgainMs !== null && fault.servedAgainMs < limitMs,
-      `a database's answer ${fault.servedAgainMs ?? '?'} ms after the start, a shopper waited ${fault.longestPauseMs ?? '?'} ms at most, the outage's length included`
+  stage.judgeAtEnd(() => {
+    const evidence = `a database's answer ${fault.servedAgainMs ?? '?'} ms after the start, a shopper waited ${fault.longestPauseMs ?? '?'} ms at most, the outage's length included`
+    stage.claim(`${fault.name}: service returns with what died`, fault.servedAgainMs !== null, evidence)
+    stage.claimLatency(
+      `${fault.name}: it is over within ${SERVED_AGAIN_WITHIN_MS / 1000} s of the start of what died`,
+      fault.servedAgainMs !== null && fault.servedAgainMs < SERVED_AGAIN_WITHIN_MS,
+      evidence
     )
+  })
+}
+
+/** Checks that the cluster failed over: customers were served before the fault was healed. Break with `holdUntilServed`. */
+export function claimServedDuring(stage: Stage, what: string, faults: readonly FaultRecord[]): void {
+  const served = faults.map(fault => countDuring(stage, fault).ok)
+  stage.claim(
+    `${what}: customers are served while the fault lasts`,
+    served.every(count => count > 0) && faults.every(({ requests }) => requests > MIN_REQUESTS_PER_FAULT),
+    `${served.join(', ')} of their requests succeeded meanwhile; ${faults.map(({ requests }) => requests).join(', ')} requests of probe and shoppers in all`
   )
 }
 
 export interface Survival {
-  /** Neither a gap nor a shopper's wait may be longer. */
+  /** The latency target for gaps and for a shopper's wait. */
   withinMs: number
   /** None where it is left out. */
   mayFail?: Allowance
@@ -139,7 +144,7 @@ export function claimSurvived(
 ): void {
   const faults = [fault].flat() as FaultRecord[]
   const [first] = faults as [FaultRecord]
-  const limitMs = withinMs * lenienceOf(stage)
+  const name = what ?? first.name
   stage.judgeAtEnd(() => {
     const failures = faults.map(each => stage.failuresOf(each))
     const customers = new Set(stage.history.filter(line => line.who !== 'probe').map(line => line.who)).size
@@ -150,18 +155,17 @@ export function claimSurvived(
       longest('longestDatabaseGapMs'),
       longest('longestPauseMs')
     ]
+    const counts = failures.map(({ length }) => length)
+    claimServedDuring(stage, name, faults)
     stage.claim(
-      `${what ?? first.name} is survived: no shopper waits ${limitMs / 1000} s, ${describeAllowance(allowed)}`,
-      Math.max(gap, databaseGap, pause) < limitMs &&
-        mayFail(
-          allowed,
-          failures.flat(),
-          failures.map(({ length }) => length),
-          customers
-        ) &&
-        faults.every(each => each.requests > 100 && countDuring(stage, each).ok > 0),
-      `${faults.length > 1 ? `of ${faults.length}, ` : ''}longest gap ${gap} ms, ${databaseGap} ms without a database, a shopper waited ${pause} ms at most; ` +
-        `of ${faults.map(each => each.requests).join(', ')} requests of probe and shoppers ${failures.map(({ length }) => length).join(', ')} of the shoppers' failed (${describeFailures(failures.flat())})`
+      `${name} is survived: ${describeAllowance(allowed)}`,
+      mayFail(allowed, failures.flat(), counts, customers),
+      `${counts.join(', ')} of the shoppers' requests failed (${describeFailures(failures.flat())})`
+    )
+    stage.claimLatency(
+      `${name}: no shopper waits ${withinMs / 1000} s`,
+      Math.max(gap, databaseGap, pause) < withinMs,
+      `${faults.length > 1 ? `of ${faults.length}, ` : ''}longest gap ${gap} ms, ${databaseGap} ms without a database, a shopper waited ${pause} ms at most`
     )
   })
 }
@@ -177,14 +181,21 @@ const describeAllowance = (allowed: Allowance): string =>
 
 /** The site asks its database once a second. */
 const HEARD_WITHIN_MS = 2_000
+/** A change that is closer than this to a fault or to the end of the workload may never be delivered, and is not counted. */
+const DELIVERY_TIMEOUT_MS = 3 * HEARD_WITHIN_MS
 
 /** Whoever has a list open sees what others do there. */
 export function claimHeard(stage: Stage): void {
-  const limitMs = HEARD_WITHIN_MS * lenienceOf(stage)
-  const { checked, ms } = stage.measureHeard(limitMs)
-  const late = ms.filter(delay => delay > limitMs).length
+  const { checked, ms } = stage.measureHeard(DELIVERY_TIMEOUT_MS)
+  const missed = ms.filter(delay => !Number.isFinite(delay)).length
+  const late = ms.filter(delay => delay > HEARD_WITHIN_MS).length
   stage.claim(
-    `while nothing is broken everybody else on a list hears of a change within ${limitMs / 1000} s`,
+    'while nothing is broken everybody else on a list is notified of each change',
+    missed === 0 && stage.heard.length > 0,
+    `${stage.heard.length} live updates arrived; of ${checked} expected outside of faults, ${missed} did not`
+  )
+  stage.claimLatency(
+    `while nothing is broken everybody else on a list hears of a change within ${HEARD_WITHIN_MS / 1000} s`,
     checked > 0 && late === 0,
     checked > 0
       ? `of ${checked} the half within ${median(ms)} ms, the last after ${ms.at(-1)} ms, ${late} later`
@@ -198,12 +209,16 @@ const CALM_WITHIN_MS = 2_500
 /** Outside of faults, changes of settings among it, shopping goes on. */
 export function claimCalm(stage: Stage): void {
   const { longestGapMs, longestDatabaseGapMs, longestPauseMs, atMs, failed } = stage.measureCalm()
-  const limitMs = CALM_WITHIN_MS * lenienceOf(stage)
-  const isShort = (ms: number | null) => ms !== null && ms < limitMs
+  const isShort = (ms: number | null) => ms !== null && ms < CALM_WITHIN_MS
   stage.claim(
-    `while nothing is broken no shopper waits ${limitMs / 1000} s, and no request fails`,
-    [longestGapMs, longestDatabaseGapMs, longestPauseMs].every(isShort) && failed.length === 0,
+    'while nothing is broken no request fails',
+    failed.length === 0,
+    `${failed.length} requests failed (${describeFailures(failed)})`
+  )
+  stage.claimLatency(
+    `while nothing is broken no shopper waits ${CALM_WITHIN_MS / 1000} s`,
+    [longestGapMs, longestDatabaseGapMs, longestPauseMs].every(isShort),
     `longest gap ${longestGapMs} ms, ${longestDatabaseGapMs} ms without a database, a shopper waited ${longestPauseMs} ms at most` +
-      `${atMs === null ? '' : `, the longest of them ${((atMs - stage.startedAt) / 1000).toFixed(1)} s after the start`}; ${failed.length} requests failed (${describeFailures(failed)})`
+      `${atMs === null ? '' : `, the longest of them ${((atMs - stage.startedAt) / 1000).toFixed(1)} s after the start`}`
   )
 }

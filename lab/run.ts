@@ -13,7 +13,7 @@ export type Outcome = 'passed' | 'failed' | 'promise broken'
 /**
  * Runs one experiment from start to report. Whatever happens, Ctrl-C included, faults are healed and the workload ends;
  * a lab that was not up before is taken down again, unless `keep`.
- * @returns `passed` when everything the scenario claims was seen; `promise broken` when a shopper would have lost something
+ * @returns `passed` when no claim fails the run; `promise broken` when a shopper would have lost something
  */
 export async function runScenario(scenario: Scenario, keep: boolean, settings: RunSettings = {}): Promise<Outcome> {
   const lab = new Lab(scenario.number)
@@ -57,7 +57,8 @@ export async function runScenario(scenario: Scenario, keep: boolean, settings: R
     tables: stage.tables,
     claims: stage.claims,
     asked: describeSettings(settings),
-    machine: describeMachine()
+    machine: describeMachine(),
+    enforceLatency: settings.enforceLatency ?? false
   })
   if (!result.passed) {
     // The lab goes, and what its hosts said with it: of a failure that comes once in fifty runs this is all there will be.
@@ -71,8 +72,10 @@ export async function runScenario(scenario: Scenario, keep: boolean, settings: R
   }
   interrupt.off()
   const held = result.claims.filter(claim => claim.holds).length
+  const slow = result.claims.filter(claim => claim.kind === 'latency' && !claim.holds).length
   console.log(
     `\n${result.passed ? 'PASSED' : 'FAILED'}: ${held} of ${result.claims.length} claims hold, in ${result.seconds} s. ` +
+      (slow > 0 ? `Latency targets missed: ${slow}. ` : '') +
       `Report: lab/reports/${scenario.number}/report.html\n`
   )
   if (result.passed) return 'passed'

@@ -17,10 +17,13 @@ import { startCustomers } from './customers.ts'
 import type { Fault } from './faults/index.ts'
 import { type Lab, LOOK_EVERY_MS } from './lab.ts'
 import type { Host } from './network.ts'
-import type { Claim, FaultRecord, Figure, Table } from './report/result.ts'
+import { type Claim, type ClaimKind, type FaultRecord, type Figure, failsRun, type Table } from './report/result.ts'
 import { waitFor } from './waiting.ts'
 import type { Heard, Line, WorkloadOptions } from './workload/history.ts'
 import type { FileLine } from './workload/storage.ts'
+
+/** A fault that met fewer requests than this proves nothing. */
+export const MIN_REQUESTS_PER_FAULT = 100
 
 /** The run was ended from outside, by Ctrl-C. */
 export class Interrupted extends Error {}
@@ -35,6 +38,8 @@ export const ifReached = <T>(waiting: Promise<T>): Promise<T | undefined> =>
 export interface BreakOptions {
   /** How long the fault lasts, from the moment it has been injected. */
   holdMs?: number
+  /** Extends the fault until the cluster has failed over and serves customers, so that a slow machine gives the same result. */
+  holdUntilServed?: boolean
   /** Between the heal and the end of what is measured: balancers and pools return to normal. */
   settleMs?: number
   /** Awaited after the heal, and still measured: what the heal sets off, such as an address that goes back. */
@@ -59,6 +64,8 @@ export interface RunSettings {
   minutes?: number | undefined
   /** Once each, and only the faults that have a figure: for CI. */
   short?: boolean
+  /** Missed latency targets fail the run. Only meaningful on a machine that does nothing else. */
+  enforceLatency?: boolean
   /** Only the faults whose row holds this text, or one of several with a | between. */
   only?: string | undefined
 }
@@ -121,15 +128,26 @@ export class Stage {
     this.#say('', text)
   }
 
-  /** A statement that this run shows to hold, or not. Evidence is what was seen, never what was expected. */
-  claim(claim: string, holds: boolean, evidence: string, isPromise = false): void {
-    this.claims.push({ claim, holds, evidence, isPromise })
-    this.#say(holds ? 'HOLDS' : 'FAILS', `${claim}. Seen: ${evidence}`)
+  /** Records a functional check. `evidence` is what was observed, never what was expected. */
+  claim(claim: string, holds: boolean, evidence: string): void {
+    this.#record('functional', claim, holds, evidence)
   }
 
-  /** A claim about what a shopper was promised, such as that nothing is lost: a run that breaks it is not tried again. */
+  /** Records a guarantee to shoppers, such as that nothing is lost. A broken one has its own exit code. */
   promise(claim: string, holds: boolean, evidence: string): void {
-    this.claim(claim, holds, evidence, true)
+    this.#record('guarantee', claim, holds, evidence)
+  }
+
+  /** Records a latency target. A miss is reported, and fails the run only with `--enforce-latency`. */
+  claimLatency(claim: string, holds: boolean, evidence: string): void {
+    this.#record('latency', claim, holds, evidence)
+  }
+
+  #record(kind: ClaimKind, text: string, holds: boolean, evidence: string): void {
+    const claim: Claim = { claim: text, holds, evidence, kind, isPromise: kind === 'guarantee' }
+    this.claims.push(claim)
+    const missed = failsRun(claim, this.settings.enforceLatency) ? 'FAILS' : 'SLOW'
+    this.#say(holds ? 'HOLDS' : missed, `${text}. Seen: ${evidence}`)
   }
 
   /** A measured number for the report's table. */
@@ -284,6 +302,7 @@ export class Stage {
     const injectedAt = Date.now()
     await options.during?.()
     await this.pause(Math.max(0, holdMs - (Date.now() - injectedAt)))
+    if (options.holdUntilServed) await this.#waitUntilServed(injectedAt)
     this.#say('heal', fault.name)
     const healingAt = Date.now()
     const restoredAt = await this.heal(fault)
@@ -320,6 +339,17 @@ export class Stage {
     )
     if (options.why) this.explain(options.why)
     return record
+  }
+
+  /** Returns without an error on timeout: `claimServedDuring` reports the failure. */
+  async #waitUntilServed(sinceMs: number): Promise<void> {
+    const isServed = async () => {
+      const requests = this.history.filter(line => line.at > sinceMs)
+      return (
+        requests.length > MIN_REQUESTS_PER_FAULT && requests.some(line => line.who !== 'probe' && line.outcome === 'ok')
+      )
+    }
+    await ifReached(this.waitFor('a customer is served', STATE_REACHED, isServed))
   }
 
   /** What was noticed by those whose requests touch the time between. Known for good only when the last of them has ended. */

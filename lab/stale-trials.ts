@@ -1,3 +1,4 @@
+import { WRITES_SPREAD } from './budgets.ts'
 import { checkLedger } from './checker/ledger.ts'
 import { sumMetric } from './checker/metrics.ts'
 import { checkReads, describeReads } from './checker/reads.ts'
@@ -12,6 +13,8 @@ const ORDER = ['off', 'on', 'on', 'off'] as const
 /** A web server has just been started for each turn: for this long its times are not counted, its reads are. */
 const WARM_UP_MS = 5_000
 const SHOPPING_MS = 10_000
+/** On a slow machine, shopping goes on until this many reads went through another web server than the last write. */
+const MIN_CROSS_SERVER_READS = 100
 /** A customer who reads the list the moment a write was acknowledged is the one who meets a stale read. */
 const THINK_MS = 30
 const PAGES_MS = 8_000
@@ -81,7 +84,7 @@ export async function compareReads(
     } else {
       stage.promise(
         `${title}: no list misses a write that was acknowledged before`,
-        reads.wrong === 0 && reads.otherServer > 100,
+        reads.wrong === 0 && reads.otherServer > MIN_CROSS_SERVER_READS,
         evidence
       )
     }
@@ -158,9 +161,12 @@ async function shop(stage: Stage, side: Side): Promise<void> {
   await stage.pause(2_000)
   const prefix = await stage.startWorkload({ customers: CUSTOMERS, thinkMs: THINK_MS, probeEveryMs: 200 })
   const warmAt = Date.now() + WARM_UP_MS
+  const lines = () => stage.history.filter(line => line.who.startsWith(prefix))
   await stage.pause(WARM_UP_MS + SHOPPING_MS)
+  const hasEnoughReads = async () => checkReads(lines()).otherServer > MIN_CROSS_SERVER_READS
+  await stage.waitFor('enough reads through another web server', WRITES_SPREAD, hasEnoughReads)
   await stage.stopWorkload()
-  const history = stage.history.filter(line => line.who.startsWith(prefix))
+  const history = lines()
   side.history.push(...history)
   const reads = history.filter(line => line.what === 'read' && line.outcome === 'ok' && line.at >= warmAt)
   side.times.push(...reads.map(line => line.ms))

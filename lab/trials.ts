@@ -10,7 +10,7 @@ import {
   describeWrites,
   median
 } from './checker/tally.ts'
-import { claimCalm, claimHeard, claimMuchCompared, claimNumbered, lenienceOf } from './common-claims.ts'
+import { claimCalm, claimHeard, claimMuchCompared, claimNumbered, claimServedDuring } from './common-claims.ts'
 import type { Fault } from './faults/index.ts'
 import { MachineWatch } from './machine-watch.ts'
 import type { Host } from './network.ts'
@@ -93,6 +93,8 @@ export async function runTrials(
 }
 
 const hasFigure = ({ pauseMs, servingWithinMs }: Trial) => (pauseMs ?? servingWithinMs) !== undefined
+/** A fault with a target for its pause must not stop the service. */
+const isSurvivable = ({ pauseMs }: Trial) => pauseMs !== undefined
 
 async function runTrial(
   stage: Stage,
@@ -117,7 +119,12 @@ async function runTrial(
   const count = Math.min(times, trial.times ?? (hasFigure(trial) ? times : TIMES_WITHOUT_FIGURE))
   for (let round = 0; round < count; round += 1) {
     const fault = trial.fault((await trial.host?.(stage, round)) as Host)
-    const record = await stage.break(fault, { as: trial.row, holdMs: trial.holdMs ?? 4_000, settleMs: 1_500 })
+    const record = await stage.break(fault, {
+      as: trial.row,
+      holdMs: trial.holdMs ?? 4_000,
+      holdUntilServed: isSurvivable(trial),
+      settleMs: 1_500
+    })
     const machine = watch.longest(stage.startedAt + record.atMs, Date.now())
     stage.observe(`the machine itself: a write waited ${machine.disk} ms for the disk, a timer ${machine.processor} ms`)
     // The same object: what its customers noticed is known for good when the workload has ended.
@@ -151,7 +158,6 @@ function describeFigures({ failed, pauseMs, servingWithinMs }: Trial): string {
 const servingMs = (round: FaultRecord) => round.servedAgainMs ?? Number.POSITIVE_INFINITY
 
 function judge(stage: Stage, { trial, rounds, history }: Outcome): void {
-  const lenience = lenienceOf(stage)
   const { ledger, verdict, evidence } = checkLedger(history)
   const reads = checkReads(history)
   const { repeatedLogins } = countSessions(history)
@@ -187,22 +193,24 @@ function judge(stage: Stage, { trial, rounds, history }: Outcome): void {
     spread === LISTS,
     `${spread} of ${LISTS} lists`
   )
-  if (trial.pauseMs !== undefined) {
+  if (isSurvivable(trial)) claimServedDuring(stage, trial.row, rounds)
+  const { pauseMs, servingWithinMs } = trial
+  if (pauseMs !== undefined) {
     const pauses = rounds.map(round => round.longestPauseMs ?? Number.POSITIVE_INFINITY)
-    stage.claim(
-      `${trial.row}: no shopper waits longer than ${trial.pauseMs * lenience} ms`,
-      rounds.every(({ longestPauseMs, standstillMs }) => {
-        const allowance = lenience > 1 ? standstillMs : 0
-        return (longestPauseMs ?? Number.POSITIVE_INFINITY) <= (trial.pauseMs as number) * lenience + allowance
-      }),
-      `${pauses.join(', ')} ms; in that time disk and processor of the one machine stood still for ${rounds.map(round => round.standstillMs).join(', ')} ms${lenience > 1 ? ', which do not count' : ''}`
+    stage.claimLatency(
+      `${trial.row}: no shopper waits longer than ${pauseMs} ms`,
+      pauses.every(ms => ms <= pauseMs),
+      `${pauses.join(', ')} ms; in that time disk and processor of the one machine stood still for ${rounds.map(round => round.standstillMs).join(', ')} ms`
     )
   }
-  if (trial.servingWithinMs !== undefined) {
-    stage.claim(
-      `${trial.row}: serving again within ${(trial.servingWithinMs * lenience) / 1000} s of the last machine's start`,
-      rounds.every(round => servingMs(round) <= (trial.servingWithinMs as number) * lenience),
-      `${rounds.map(servingMs).join(', ')} ms`
+  if (servingWithinMs !== undefined) {
+    const delays = rounds.map(servingMs)
+    const evidence = `${delays.join(', ')} ms after the last machine's start`
+    stage.claim(`${trial.row}: service returns without manual steps`, delays.every(Number.isFinite), evidence)
+    stage.claimLatency(
+      `${trial.row}: serving again within ${servingWithinMs / 1000} s of the last machine's start`,
+      delays.every(ms => ms <= servingWithinMs),
+      evidence
     )
   }
 }

@@ -1,3 +1,4 @@
+import { WRITES_SPREAD } from './budgets.ts'
 import { checkLedger } from './checker/ledger.ts'
 import { checkReads, describeReads } from './checker/reads.ts'
 import { countSpreadLists } from './checker/tally.ts'
@@ -13,7 +14,6 @@ const PER_LIST = 4
 const LISTS = 3
 const THINK_MS = 2
 const WRITES = 1_500
-const WRITTEN_WITHIN_MS = 90_000
 
 /**
  * Nothing is broken: several people write on a list as fast as they can. Each write raises the list's version, so Galera takes back
@@ -32,7 +32,8 @@ export async function writeTogether(stage: Stage): Promise<void> {
   })
   const lines = () => stage.history.filter(line => line.who.startsWith(prefix))
   const countDone = () => lines().filter(({ what, outcome }) => isWrite(what) && outcome === 'ok').length
-  await ifReached(stage.waitFor(`${WRITES} writes`, WRITTEN_WITHIN_MS, async () => countDone() >= WRITES, 500))
+  const isDone = async () => countDone() >= WRITES && countSpreadLists(lines()).spread === LISTS
+  await ifReached(stage.waitFor(`${WRITES} writes`, WRITES_SPREAD, isDone, 500))
   await stage.stopWorkload()
   const { refused, aborted, replayed, retries } = subtractConflicts(before, await readConflicts(stage, NODES, WEBS))
 

@@ -58,6 +58,7 @@ export function rewriteReport(scenario: string): string {
     tables: result.tables ?? [],
     asked: result.asked ?? '',
     machine: result.machine ?? '',
+    enforceLatency: result.enforceLatency ?? false,
     history,
     files,
     startedAtMs,

@@ -1,6 +1,6 @@
 import { describeReads } from '../checker/reads.ts'
 import { median } from '../checker/tally.ts'
-import type { Result } from './result.ts'
+import { type Claim, failsRun, type Result } from './result.ts'
 import { escapeText } from './svg.ts'
 
 const STYLE = `
@@ -8,7 +8,7 @@ body{font:16px/1.45 system-ui,sans-serif;max-width:76rem;margin:2rem auto;paddin
 h1{font-size:1.5rem}h2{font-size:1.15rem;margin-top:2rem}
 table{border-collapse:collapse;width:100%}th,td{text-align:left;padding:.3rem .6rem;border-bottom:1px solid #ddd;vertical-align:top}
 td.n,th.n{text-align:right;font-variant-numeric:tabular-nums}
-.yes{color:#00603f;font-weight:600}.no{color:#b00020;font-weight:600}.fine{color:#555}
+.yes{color:#00603f;font-weight:600}.no{color:#b00020;font-weight:600}.slow{color:#8a5300;font-weight:600}.fine{color:#555}
 svg{width:100%;height:auto;border:1px solid #ddd}`
 
 const cell = (value: string | number | null, isNumber = typeof value === 'number' || value === null) =>
@@ -31,13 +31,23 @@ const list = (counts: Record<string, number>) =>
     .map(([name, count]) => `${name} ${count}`)
     .join(', ') || 'none'
 
+function claimCell(claim: Claim, { enforceLatency }: Result): string {
+  if (claim.holds) return '<td class="yes">✓ holds</td>'
+  return failsRun(claim, enforceLatency) ? '<td class="no">✗ fails</td>' : '<td class="slow">! slow</td>'
+}
+
 const claims = (result: Result) =>
   `<table><tbody>${result.claims
     .map(
-      ({ claim, holds, evidence }) =>
-        `<tr><td class="${holds ? 'yes' : 'no'}">${holds ? '✓ holds' : '✗ fails'}</td><td>${escapeText(claim)}<br><span class="fine">${escapeText(evidence)}</span></td></tr>`
+      claim =>
+        `<tr>${claimCell(claim, result)}<td class="fine">${claim.kind ?? ''}</td><td>${escapeText(claim.claim)}<br><span class="fine">${escapeText(claim.evidence)}</span></td></tr>`
     )
     .join('\n')}</tbody></table>`
+
+function describeVerdict({ passed, claims }: Result): string {
+  if (!passed) return 'a claim fails'
+  return claims.every(({ holds }) => holds) ? 'every claim holds' : 'passed, with missed latency targets'
+}
 
 const spread = (values: number[]) =>
   values.length > 0 ? [median(values), Math.min(...values), Math.max(...values), values.length] : [null, null, null, 0]
@@ -49,7 +59,7 @@ export function renderReport(result: Result, timeline: string): string {
     `Scenario ${result.scenario}: ${result.title}`,
     `<h1>Scenario ${result.scenario}: ${escapeText(result.title)}</h1>
 <p class="fine">${escapeText(result.source)} · ${escapeText(result.startedAt)} · ${result.seconds} s ·
-<strong class="${result.passed ? 'yes' : 'no'}">${result.passed ? 'every claim holds' : 'a claim fails'}</strong></p>
+<strong class="${result.passed ? 'yes' : 'no'}">${describeVerdict(result)}</strong></p>
 ${(result.tables ?? []).map(({ title, note, head, rows }) => `<h2>${escapeText(title)}</h2>\n${table(head, rows)}\n<p class="fine">${escapeText(note)}</p>`).join('\n')}
 <h2>What it claims</h2>
 ${claims(result)}

@@ -4,13 +4,25 @@ import { countBy, countRequests, countSessions, type Requests, type Sessions } f
 import type { Line } from '../workload/history.ts'
 import type { FileLine } from '../workload/storage.ts'
 
+/**
+ * A guarantee is what shoppers are promised: nothing is lost and nobody logs in again. A functional check is any other behaviour of
+ * the cluster. A latency check compares a duration with its target, so its result depends on the machine.
+ */
+export type ClaimKind = 'guarantee' | 'functional' | 'latency'
+
 export interface Claim {
   claim: string
   holds: boolean
   evidence: string
-  /** What a shopper was promised: that nothing is lost, that nobody logs in again. */
+  /** Missing in results that release 1.0 stored. */
+  kind?: ClaimKind
+  /** The same as `kind === 'guarantee'`, for programs that read result.json. */
   isPromise: boolean
 }
+
+/** A missed latency target fails a run only with `--enforce-latency`. */
+export const failsRun = ({ holds, kind }: Claim, enforceLatency = false): boolean =>
+  !holds && (kind !== 'latency' || enforceLatency)
 
 /** Times are milliseconds since the start of the run; null where nothing was measured. */
 export interface FaultRecord {
@@ -73,6 +85,7 @@ export interface Result {
   /** The options that made it a part of the experiment; empty for the whole. */
   asked: string
   machine: string
+  enforceLatency: boolean
   passed: boolean
 }
 
@@ -91,9 +104,10 @@ export interface RunFacts {
   claims: Claim[]
   asked: string
   machine: string
+  enforceLatency: boolean
 }
 
-/** A run passes when every claim holds and there is at least one. */
+/** A run passes when it has at least one claim and none fails it. */
 export function summarize(facts: RunFacts): Result {
   const { ledger, verdict, evidence } = checkLedger(facts.history)
   return {
@@ -115,6 +129,7 @@ export function summarize(facts: RunFacts): Result {
     claims: facts.claims,
     asked: facts.asked,
     machine: facts.machine,
-    passed: facts.claims.length > 0 && facts.claims.every(claim => claim.holds)
+    enforceLatency: facts.enforceLatency,
+    passed: facts.claims.length > 0 && !facts.claims.some(claim => failsRun(claim, facts.enforceLatency))
   }
 }

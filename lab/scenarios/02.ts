@@ -50,6 +50,7 @@ async function measure(
     }
     const fault = await stage.break(stopHaproxy(holder), {
       holdMs: options.holdMs,
+      holdUntilServed: true,
       settleMs: 1_500,
       under: settings,
       afterwards: options.comesBack ? returnOfAddress : undefined
@@ -121,7 +122,7 @@ export const scenario: Scenario = {
       why: 'Within 50 ms of HAProxy’s end its Keepalived is stopped, and says so with priority 0: the other one waits for no missing advert, only for its skew, at most 0.07 s. Nobody preempts, so the return interrupts nobody'
     })
     claimSurvived(stage, faults, { withinMs: SURVIVED_WITHIN_MS, mayFail: 'in flight' })
-    stage.claim(
+    stage.claimLatency(
       "the lab's settings shorten the outage",
       median(ours) < median(theirs),
       `theirs ${spread(theirs)}, ours ${spread(ours)}`
@@ -138,9 +139,14 @@ function claimAdverts(stage: Stage, adverts: Advert[], first: string, second: st
   // Between two takeovers the master is silent for seconds; those steps are not part of its rhythm.
   const within = steps.filter(ms => ms < 1_500).length
   stage.claim(
-    'the master sends an advert of priority 101 each second',
-    within >= 5 && regular / within > 0.6 && well.every(advert => advert.version === 2 && advert.routerId === 11),
-    `${well.length} adverts of ${first} with 101; ${regular} of ${within} steps are 1 s, give or take 0.1 s`
+    'the master sends VRRP version 2 adverts of priority 101 for router 11',
+    well.length > 5 && well.every(advert => advert.version === 2 && advert.routerId === 11),
+    `${well.length} adverts of ${first} with 101`
+  )
+  stage.claimLatency(
+    'the master sends an advert each second',
+    within >= 5 && regular / within > 0.6,
+    `${regular} of ${within} steps are 1 s, give or take 0.1 s`
   )
   const lowered = adverts.findIndex(advert => advert.from === first && advert.priority === 91)
   const taken = adverts.findIndex(

@@ -7,6 +7,7 @@ import { writeTogether } from '../writers.ts'
 
 /** Of one customer's answers, the least share that each database node must have: HAProxy takes turns by connection, not by query. */
 const LEAST_SHARE = 0.1
+const MIN_RESPONSES = 40
 
 export const scenario: Scenario = {
   number: '03',
@@ -36,12 +37,19 @@ export const scenario: Scenario = {
     )
     const customer = `${await stage.startWorkload({ customers: 4 })}01`
     await stage.pause(10_000)
-    const one = stage.history.filter(line => line.who === customer && line.outcome === 'ok' && line.node)
+    const findResponses = () =>
+      stage.history.filter(line => line.who === customer && line.outcome === 'ok' && line.node)
+    await stage.waitFor(
+      `${customer} has ${MIN_RESPONSES} responses`,
+      STATE_REACHED,
+      async () => findResponses().length >= MIN_RESPONSES
+    )
+    const one = findResponses()
     const shares = ['mariadb01', 'mariadb02'].map(node => one.filter(line => line.node === node).length / one.length)
     const changes = one.filter((line, index) => index > 0 && line.node !== one[index - 1]?.node).length
     stage.claim(
       "one login's queries are answered by both nodes in turn",
-      one.length > 20 && shares.every(share => share >= LEAST_SHARE) && changes > 5,
+      shares.every(share => share >= LEAST_SHARE) && changes > 5,
       `${one.length} answers to ${customer}: mariadb01 ${Math.round((shares[0] ?? 0) * 100)} %, mariadb02 ${Math.round((shares[1] ?? 0) * 100)} %, ${changes} changes from one to the other`
     )
 

@@ -1,14 +1,14 @@
 import type { Allowance } from '../checker/failures.ts'
 import { findLongestGap } from '../checker/gaps.ts'
 import { median } from '../checker/tally.ts'
-import { claimNothingLost, claimSurvived, lenienceOf } from '../common-claims.ts'
+import { claimNothingLost, claimSurvived } from '../common-claims.ts'
 import { kill, stopHaproxy } from '../faults/index.ts'
 import type { Host } from '../network.ts'
 import type { FaultRecord } from '../report/result.ts'
 import type { Scenario } from '../scenario.ts'
 import type { Stage } from '../stage.ts'
 
-/** An outage longer than this is not "survived", whatever comes after. The measured figures are far below. */
+/** The latency target for each failover. The measured figures are far below. */
 const SURVIVED_WITHIN_MS = 5_000
 
 /** Of the fault alone, without its heal: from the blow until the address has long been elsewhere, in milliseconds. */
@@ -31,7 +31,7 @@ export const scenario: Scenario = {
 
     const survive = async (host: Host, prediction: string, why: string, mayFail: Allowance = 0) => {
       stage.predict(prediction)
-      const fault = await stage.break(kill(host), { holdMs: SURVIVED_WITHIN_MS + 1_000, why })
+      const fault = await stage.break(kill(host), { holdMs: SURVIVED_WITHIN_MS + 1_000, holdUntilServed: true, why })
       claimSurvived(stage, fault, { withinMs: SURVIVED_WITHIN_MS, mayFail })
       return fault
     }
@@ -81,14 +81,15 @@ export const scenario: Scenario = {
     )
     const holder = await stage.findHolder(lab.webVirtualAddress, ['haproxy01', 'haproxy02'])
     const stopped = await stage.break(stopHaproxy(holder), {
+      holdUntilServed: true,
       why: 'A killed host is noticed by three adverts that are missing. Here the last advert has priority 0, so that the other one waits for its skew alone, at most 0.07 s'
     })
     claimSurvived(stage, stopped, { withinMs: SURVIVED_WITHIN_MS, mayFail: 'in flight' })
     const after = gapOfBlow(stage, stopped)
     const killed = [firstKill, secondKill].map(fault => gapOfBlow(stage, fault))
-    stage.claim(
+    stage.claimLatency(
       'stopping the HAProxy service is noticed faster than a killed host',
-      after < median(killed) * lenienceOf(stage),
+      after < median(killed),
       `longest gap ${after} ms; ${killed.join(' and ')} ms when the host that held the address was killed`
     )
     await stage.stopWorkload()

@@ -42,6 +42,7 @@ export const scenario: Scenario = {
     stage.predict('Two nodes, no arbitrator. mariadb02 is stopped in order: mariadb01 goes on alone')
     const left = await stage.break(stop('mariadb02'), {
       under: 'no arbitrator',
+      holdUntilServed: true,
       why: 'mariadb02 took its leave, so mariadb01 is one of one. Its agent had said so a second before the server ended, so that HAProxy had moved its sessions; on its return the group forms anew, and causal reads wait for that'
     })
     claimSurvived(stage, left, { withinMs: SURVIVED_WITHIN_MS })
@@ -105,6 +106,7 @@ export const scenario: Scenario = {
     stage.predict('The stop in order is as before')
     const leftAgain = await stage.break(stop('mariadb02'), {
       under: 'with arbitrator',
+      holdUntilServed: true,
       why: 'As before: who leaves in order is subtracted, and nobody’s vote is needed. The pause comes at its return, when the group forms anew'
     })
     claimSurvived(stage, leftAgain, { withinMs: SURVIVED_WITHIN_MS })
@@ -114,6 +116,7 @@ export const scenario: Scenario = {
     )
     const voted = await stage.break(kill('mariadb02'), {
       under: 'with arbitrator',
+      holdUntilServed: true,
       why: 'Commits and causal reads waited on mariadb01 until the silence had lasted evs.suspect_timeout, 1 s, and the two votes that remain had agreed. The probe only asks for a node’s name and waits for neither, so look at the customers'
     })
     claimSurvived(stage, voted, { withinMs: SURVIVED_WITHIN_MS })
@@ -121,6 +124,7 @@ export const scenario: Scenario = {
     stage.predict('The other node, too')
     const votedAgain = await stage.break(kill('mariadb01'), {
       under: 'with arbitrator',
+      holdUntilServed: true,
       why: 'As before: no node is the first. The arbitrator stores nothing, but two of three are a majority with it'
     })
     claimSurvived(stage, votedAgain, { withinMs: SURVIVED_WITHIN_MS })

@@ -1,11 +1,14 @@
+import { STATE_REACHED } from '../budgets.ts'
 import { checkShares } from '../checker/shares.ts'
 import { countBy } from '../checker/tally.ts'
 import { claimNothingLost } from '../common-claims.ts'
 import type { Host } from '../network.ts'
 import type { Scenario } from '../scenario.ts'
-import type { Stage } from '../stage.ts'
+import { ifReached, type Stage } from '../stage.ts'
 
 const REQUESTS = 240
+/** The least number of requests that must pass a drained server by. */
+const DRAINED_REQUESTS = 50
 const SERVERS = ['web01', 'web02', 'web03'] as const satisfies Host[]
 
 interface RepeatAnswer {
@@ -127,20 +130,20 @@ export const scenario: Scenario = {
       // What was sent to it before is answered within this.
       await stage.pause(500)
       const from = Date.now()
+      const since = (ms: number) => stage.history.filter(line => line.at > ms)
       await stage.pause(3_500)
-      const drained = stage.history.filter(line => line.at > from)
+      await stage.waitFor('requests are served', STATE_REACHED, async () => since(from).length > DRAINED_REQUESTS)
+      const drained = since(from)
       await setState(server, 'ready')
       const returnedAt = Date.now()
-      await stage.pause(2_000)
-      const after = countBy(
-        stage.history.filter(line => line.at > returnedAt),
-        'server'
-      )
+      const hasReturned = async () => since(returnedAt).some(line => line.server === server)
+      await ifReached(stage.waitFor(`${server} gets requests`, STATE_REACHED, hasReturned))
+      const after = countBy(since(returnedAt), 'server')
       const bad = drained.filter(line => line.outcome !== 'ok').length
       const during = countBy(drained, 'server')
       stage.claim(
         `${server}, drained, gets nothing new, nobody notices, and it gets its share again when it returns`,
-        (during[server] ?? 0) === 0 && drained.length > 50 && bad === 0 && (after[server] ?? 0) > 0,
+        (during[server] ?? 0) === 0 && bad === 0 && (after[server] ?? 0) > 0,
         `${drained.length} requests meanwhile, ${during[server] ?? 0} to it, ${bad} failed; ${after[server] ?? 0} after its return`
       )
     }

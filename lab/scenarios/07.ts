@@ -58,6 +58,7 @@ export const scenario: Scenario = {
     const before = stage.history.length
     const died = await stage.break(kill(doomed), {
       holdMs: 8_000,
+      holdUntilServed: true,
       why: `Whoever stuck to ${doomed} waited until Apache gave up connecting to it, 1 s at most (connectiontimeout), and was sent to ${other}, as nofailover=Off allows. Apache then leaves ${doomed} alone for 5 s (retry) before it tries it again`
     })
     // Apache sends a request again only when it could not connect: what was under way on the dead server gets its 502.
@@ -79,6 +80,7 @@ export const scenario: Scenario = {
     let takenMs: number | undefined
     const fault = await stage.break(kill(first), {
       holdMs: SURVIVED_WITHIN_MS + 1_000,
+      holdUntilServed: true,
       during: async () => {
         const others = APACHES.filter(host => host !== first)
         const isTaken = async () => {

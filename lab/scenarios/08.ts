@@ -72,6 +72,7 @@ export const scenario: Scenario = {
     let tookMs: number | undefined
     const fault = await stage.break(kill(primary), {
       holdMs: 16_000,
+      holdUntilServed: true,
       during: async () => {
         const others = POSTGRES_HOSTS.filter(host => host !== primary)
         const isPromoted = async () => {
@@ -109,6 +110,7 @@ export const scenario: Scenario = {
     const moved = await stage.break(kill(holder), {
       under: 'which holds the address',
       holdMs: POOL_WITHIN_MS + 1_000,
+      holdUntilServed: true,
       why: 'Every pgpool passes statements on, so any may hold the address, and it moves 0.44 s at most after the last advert. In the document the watchdog’s leader holds it: after its death the others elect another, which takes it, in 2 to 8 s (POOL_KEEPALIVED_CONFIG= shows it)'
     })
     claimSurvived(stage, moved, { withinMs: POOL_WITHIN_MS })
@@ -117,6 +119,7 @@ export const scenario: Scenario = {
     const spare = await stage.break(kill(PGPOOLS.find(host => host !== now) as Host), {
       under: 'which does not hold the address',
       holdMs: POOL_WITHIN_MS + 1_000,
+      holdUntilServed: true,
       why: 'No statement went through it. Two of three are left, a majority: they can still replace a primary'
     })
     claimSurvived(stage, spare, { withinMs: POOL_WITHIN_MS })

@@ -1,7 +1,7 @@
 import { STATE_REACHED } from '../budgets.ts'
 import { type FileLedger, findLongestFileGap, groupTracks } from '../checker/files.ts'
 import { median } from '../checker/tally.ts'
-import { claimNothingLost, claimSurvived, lenienceOf } from '../common-claims.ts'
+import { claimNothingLost, claimSurvived } from '../common-claims.ts'
 import { cut, type Fault, freeze, kill, rolling, switchRelease } from '../faults/index.ts'
 import type { FaultRecord } from '../report/result.ts'
 import type { Scenario } from '../scenario.ts'
@@ -80,8 +80,9 @@ export const scenario: Scenario = {
     await stage.pause(3_000)
 
     const breakStorage = async (db: FileWork, volume: Volume, fault: Fault, options: BreakOptions) => {
-      const record = await stage.break(fault, { holdMs, ...options })
+      const record = await stage.break(fault, { holdMs, holdUntilServed: true, ...options })
       const healedMs = await healAtRest(stage, db, volume)
+      await waitForFiles(stage, pictures.lines)
       measure(stage, rows, record, db, sideLines, healedMs)
       return record
     }
@@ -139,6 +140,7 @@ export const scenario: Scenario = {
     )
     const deployment = await stage.break(switchRelease(NEXT, ...WEB_HOSTS), {
       holdMs: 1_000,
+      holdUntilServed: true,
       during: async () => {
         const now = await findReleases(stage)
         stage.claim(
@@ -177,6 +179,7 @@ export const scenario: Scenario = {
     stage.predict('nfs01 dies: there is no other')
     const single = await stage.break(kill('nfs01'), {
       holdMs,
+      holdUntilServed: true,
       afterwards: () => waitForFiles(stage, nfs.lines),
       why: 'One server is a single point of failure. After its start it first waits for clients that claim what they had open (Grace_Period)'
     })
@@ -188,10 +191,15 @@ export const scenario: Scenario = {
 
     await Promise.all([assets.end(), pictures.end()])
     claimFileLedger(stage, 'pictures of items', await pictures.check())
-    const assetWithinMs = LIST_WITHIN_MS * lenienceOf(stage)
+    const failedAssets = assets.lines.filter(line => line.outcome !== 'ok').length
     stage.claim(
-      `whatever the storage does, nobody waits ${assetWithinMs / 1000} s for a page’s style sheet: web servers have it in memory`,
-      rows.every(row => row.assets.every(ms => ms < assetWithinMs)),
+      'whatever the storage does, a page’s style sheet is served: web servers have it in memory',
+      assets.lines.length > 0 && failedAssets === 0,
+      `${failedAssets} of ${assets.lines.length} requests failed`
+    )
+    stage.claimLatency(
+      `whatever the storage does, nobody waits ${LIST_WITHIN_MS / 1000} s for a page’s style sheet`,
+      rows.every(row => row.assets.every(ms => ms < LIST_WITHIN_MS)),
       rows.map(row => `${row.name}: ${Math.max(...row.assets)} ms`).join('; ')
     )
     await stage.stopWorkload()
@@ -265,6 +273,7 @@ async function claimStartsWithout(stage: Stage, db: FileWork, dead: (typeof STOR
   let reached = 0
   const withoutIt = {
     under: 'and web01 is started again meanwhile',
+    holdUntilServed: true,
     during: async () => {
       await rolling('web01').inject(stage.lab)
       reached = await countConnected(stage, 'web01', 'replica')
@@ -292,10 +301,17 @@ function claimFilesWentOn(
     const [from, to] = [stage.startedAt + atMs, stage.startedAt + untilMs]
     return Math.max(longestOf(lines, 'write', from, to), longestOf(lines, 'read', from, to))
   })
-  const limitMs = FILES_WITHIN_MS * lenienceOf(stage)
+  const lastStruckAt = stage.startedAt + Math.max(...records.map(({ struckMs }) => struckMs))
+  const tracks = groupTracks(lines)
+  const resumed = tracks.filter(track => track.lines.some(line => line.outcome === 'ok' && line.at > lastStruckAt))
   stage.claim(
-    `${first.name}: ${who} waits ${limitMs / 1000} s`,
-    gaps.every(gap => gap < limitMs),
+    `${first.name}: ${who} stays blocked`,
+    tracks.length > 0 && resumed.length === tracks.length,
+    `${resumed.length} of ${tracks.length} writers and readers succeeded again`
+  )
+  stage.claimLatency(
+    `${first.name}: ${who} waits ${FILES_WITHIN_MS / 1000} s`,
+    gaps.every(gap => gap < FILES_WITHIN_MS),
     `${gaps.join(', ')} ms`
   )
 }

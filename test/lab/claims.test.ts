@@ -2,8 +2,9 @@ import assert from 'node:assert/strict'
 import { mock, test } from 'node:test'
 import { claimSurvived, type Survival } from '../../lab/common-claims.ts'
 import { Lab } from '../../lab/lab.ts'
-import type { FaultRecord } from '../../lab/report/result.ts'
-import { Stage } from '../../lab/stage.ts'
+import { renderReport } from '../../lab/report/html.ts'
+import { type FaultRecord, type Result, summarize } from '../../lab/report/result.ts'
+import { type RunSettings, Stage } from '../../lab/stage.ts'
 import type { Line } from '../../lab/workload/history.ts'
 
 const CUSTOMERS = ['c01', 'c02', 'c03', 'c04', 'c05', 'c06']
@@ -13,8 +14,8 @@ const NODE = 'pg01'
 async function judgeSurvival(
   happens: (at: number, line: Line) => Partial<Line>,
   survival: Survival,
-  settings: { short?: boolean } = {}
-) {
+  settings: RunSettings = {}
+): Promise<Result> {
   const stage = new Stage(new Lab('08'), '.', new AbortController().signal, settings)
   const add = (at: number, who: string, what: Line['what']) => {
     const line: Line = { at: stage.startedAt + at, ms: 5, who, what, outcome: 'ok', server: 'web01', node: NODE }
@@ -52,22 +53,36 @@ async function judgeSurvival(
   } finally {
     console_.mock.restore()
   }
-  return stage.claims[0] as (typeof stage.claims)[number]
+  return summarize({
+    ...stage,
+    scenario: '08',
+    title: 'A pgpool dies',
+    source: 'This test',
+    startedAtMs: stage.startedAt,
+    endedAtMs: stage.startedAt + 10_000,
+    asked: '',
+    machine: '',
+    enforceLatency: settings.enforceLatency ?? false
+  })
 }
+
+const findMissed = ({ claims }: Result) =>
+  claims.filter(({ holds }) => !holds).map(({ kind, claim, evidence }) => `${kind}: ${claim}. ${evidence}`)
 
 const isRead = (line: Line) => line.what === 'read'
 
 test('a fault that nobody notices is survived', async () => {
-  const { holds, evidence } = await judgeSurvival(() => ({}), { withinMs: 3_000 })
-  assert.ok(holds, evidence)
+  const result = await judgeSurvival(() => ({}), { withinMs: 3_000 })
+  assert.deepEqual(findMissed(result), [])
+  assert.equal(result.passed, true)
 })
 
 test('a page that apologises is a failed request, however short the gap of the probe was', async () => {
   const apologies = (at: number, line: Line): Partial<Line> =>
     isRead(line) && at >= 3_000 && at < 4_000 ? { outcome: 'fail', status: 503 } : {}
-  const { holds, evidence } = await judgeSurvival(apologies, { withinMs: 3_000 })
-  assert.equal(holds, false)
-  assert.match(evidence, /× read 503/)
+  const result = await judgeSurvival(apologies, { withinMs: 3_000 })
+  assert.equal(result.passed, false)
+  assert.match(findMissed(result).join('\n'), /^functional: .*× read 503\)$/)
 })
 
 test('what was in flight on a dead host may fail where a scenario says so: once for each customer', async () => {
@@ -76,26 +91,30 @@ test('what was in flight on a dead host may fail where a scenario says so: once 
     (at: number, line: Line): Partial<Line> =>
       isRead(line) && at >= 3_000 && at < until ? { outcome: 'fail', error: 'ECONNRESET' } : {}
   const survival = { withinMs: 3_000, mayFail: 'in flight' } as const
-  assert.equal((await judgeSurvival(lost(3_300), survival)).holds, true)
-  assert.equal((await judgeSurvival(lost(3_300), { withinMs: 3_000 })).holds, false)
-  assert.equal((await judgeSurvival(lost(7_000), survival)).holds, false)
+  assert.equal((await judgeSurvival(lost(3_300), survival)).passed, true)
+  assert.equal((await judgeSurvival(lost(3_300), { withinMs: 3_000 })).passed, false)
+  assert.equal((await judgeSurvival(lost(7_000), survival)).passed, false)
 })
 
-test('a shopper who waits too long was not spared, though the wait ended after the fault was healed', async () => {
-  const waits = (at: number, line: Line): Partial<Line> => (isRead(line) && at === 3_200 ? { ms: 13_900 } : {})
-  const { holds, evidence } = await judgeSurvival(waits, { withinMs: 3_000 })
-  assert.equal(holds, false, evidence)
-  assert.match(evidence, /a shopper waited 13900 ms/)
+const slowRead = (at: number, line: Line): Partial<Line> => (isRead(line) && at === 3_200 ? { ms: 13_900 } : {})
+
+test('a missed latency target is reported and does not fail the run, also if the wait ends after the fault', async () => {
+  const result = await judgeSurvival(slowRead, { withinMs: 3_000 })
+  assert.match(findMissed(result).join('\n'), /^latency: .*a shopper waited 13900 ms at most$/)
+  assert.equal(result.passed, true)
+  assert.match(renderReport(result, ''), /passed, with missed latency targets[\s\S]*! slow/)
 })
 
-test('on a machine that does other things too, a shopper may wait three times as long, and no request may fail', async () => {
-  const waits =
-    (ms: number) =>
-    (at: number, line: Line): Partial<Line> =>
-      isRead(line) && at === 3_200 ? { ms } : {}
-  const judge = (happens: Parameters<typeof judgeSurvival>[0]) =>
-    judgeSurvival(happens, { withinMs: 3_000 }, { short: true })
-  assert.equal((await judge(waits(8_900))).holds, true)
-  assert.equal((await judge(waits(9_100))).holds, false)
-  assert.equal((await judge((at, line) => (isRead(line) && at === 3_200 ? { outcome: 'fail' } : {}))).holds, false)
+test('a missed latency target fails the run with --enforce-latency', async () => {
+  const result = await judgeSurvival(slowRead, { withinMs: 3_000 }, { enforceLatency: true })
+  assert.equal(result.passed, false)
+  assert.match(renderReport(result, ''), /✗ fails/)
+  assert.equal((await judgeSurvival(() => ({}), { withinMs: 3_000 }, { enforceLatency: true })).passed, true)
+})
+
+test('a cluster that does not fail over fails the run, although no request fails and latency is not enforced', async () => {
+  const blockedUntilHealed = (at: number): Partial<Line> => (at >= 3_000 && at < 6_500 ? { ms: 6_500 - at } : {})
+  const result = await judgeSurvival(blockedUntilHealed, { withinMs: 60_000 })
+  assert.match(findMissed(result).join('\n'), /^functional: .*customers are served while the fault lasts/)
+  assert.equal(result.passed, false)
 })
