@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import fc from 'fast-check'
 import { readContent } from '../src/http/api/items.ts'
 import { translator } from '../src/i18n/index.ts'
 import { entryForm, itemForm } from '../src/lists/item-schema.ts'
@@ -9,6 +8,7 @@ import { readUnit } from '../src/lists/quantity.ts'
 import { readEntries } from '../src/lists/quick-entry/entries.ts'
 import { splitShops } from '../src/lists/shop-field.ts'
 import { isolated, withoutUnseen } from '../src/text.ts'
+import { fc } from './helper/fast-check.ts'
 
 const turns = [...'\u202a\u202b\u202c\u202d\u202e\u2066\u2067\u2068\u2069']
 

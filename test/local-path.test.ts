@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import fc from 'fast-check'
 import { localPath } from '../src/http/local-path.ts'
 import { cases } from './helper/fast.ts'
+import { fc } from './helper/fast-check.ts'
 
 const site = 'https://shop.example'
 

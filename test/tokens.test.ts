@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import fc from 'fast-check'
 import { isWholeToken, newToken } from '../src/accounts/tokens/rules.ts'
 import { cases } from './helper/fast.ts'
+import { fc } from './helper/fast-check.ts'
 
 describe('a token', () => {
   test('is never made twice, and has at least 160 random bits', () => {

@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import fc from 'fast-check'
 import Fastify from 'fastify'
 import { checkPasswordChange, loginForm, signupForm } from '../src/accounts/schema.ts'
 import type { Checked, RawForm } from '../src/fields.ts'
@@ -9,6 +8,7 @@ import { validation } from '../src/http/api/schemas.ts'
 import { parseId } from '../src/lists/ids.ts'
 import { itemForm } from '../src/lists/item-schema.ts'
 import { emailKey } from '../src/login-key.ts'
+import { fc } from './helper/fast-check.ts'
 
 const { check: checkItem } = itemForm
 const { check: checkLogin } = loginForm

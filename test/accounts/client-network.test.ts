@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
 import { clientNetwork } from '../../src/http/client-network.ts'
+import { fc } from '../helper/fast-check.ts'
 
 test('an IPv4 address is counted as it is, in whatever clothes it comes', () => {
   for (const address of [

@@ -63,24 +63,15 @@ test('what is no hash is never accepted, not even by its own text', async () => 
   for (const stored of damaged) assert.equal(await passwords.verify(stored, stored || word), false, stored)
 })
 
-test('nobody, and somebody with a quick hash, takes as long as somebody with another password', async () => {
+test('a wrong password costs one full argon2 check, also for an unknown account or a cheap legacy hash', async t => {
   const hash = await passwords.hash(word)
-  const quick = `md5$$${'0'.repeat(32)}`
-  await passwords.verify(undefined, word)
-  // The processor's time, which other programs do not lengthen.
-  const work = async (stored: string | undefined) => {
-    const before = process.cpuUsage()
-    await passwords.verify(stored, 'another')
-    return process.cpuUsage(before).user
-  }
-  let [somebody, nobody, early] = [0, 0, 0]
-  for (let i = 0; i < 9; i++) {
-    somebody += await work(hash)
-    nobody += await work(undefined)
-    early += await work(quick)
-  }
-  for (const other of [nobody, early]) {
-    assert.ok(other > somebody / 3 && other < somebody * 3, `${other} µs to ${somebody} µs`)
+  const parametersOf = (stored: string) => stored.split('$').slice(1, 4).join()
+  const verify = t.mock.method(argon2, 'verify')
+  for (const stored of [hash, undefined, `md5$$${'0'.repeat(32)}`, '!']) {
+    verify.mock.resetCalls()
+    assert.equal(await passwords.verify(stored, 'another'), false)
+    const checks = verify.mock.calls.map(({ arguments: [digest, password] }) => [parametersOf(digest), password])
+    assert.deepEqual(checks, [[parametersOf(hash), 'another']], String(stored))
   }
 })
 

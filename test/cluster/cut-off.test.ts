@@ -315,7 +315,7 @@ describe('behind the lab’s HAProxy', { skip: skipWithoutHaproxy() ?? false }, 
         const program = Promise.all([ask('*/*'), ask('application/json')])
         const browser = ask('text/html')
         const direct = firstStatus(first.port, ['GET /carrinho/ HTTP/1.1', 'host: x', cookie])
-        await wait(3_000)
+        await Promise.all([wait(3_000), browser])
         for (const server of [first, second]) assert.match(await readiness(server), /^200 /)
         for (const way of ways) await way.restore()
         assert.equal((await page).status, 200)

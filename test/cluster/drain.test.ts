@@ -6,6 +6,7 @@ import {
   eventually,
   forEachEngine,
   freshDatabase,
+  patiently,
   request,
   signedIn,
   skipWithoutHaproxy,
@@ -151,7 +152,7 @@ describe('behind HAProxy', { skip: skipWithoutHaproxy() ?? false }, () => {
 
       test('can be terminated one after the other, and a client that keeps sending sees no failure', async t => {
         const { env } = await freshDatabase(t, engine)
-        const options = { ...env, DRAIN_MS: '1000' }
+        const options = { ...env, DRAIN_MS: patiently(1000) }
         let servers: TestServer[] = await Promise.all([startServer(t, options), startServer(t, options)])
         const proxy = await startHaproxy(t, webBalancer(servers))
         await untilByTurns(proxy)

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
 import { test } from 'node:test'
 import { createConnection } from 'mysql2/promise'
 import { readConfig } from '../../src/config/config.ts'
@@ -12,6 +13,7 @@ import { sessionSecret } from '../helper/databases.ts'
 import { skipUnlessInCi } from '../helper/engines.ts'
 import { startGalera } from '../helper/galera.ts'
 import { defer } from '../helper/scope.ts'
+import { createRandom } from '../helper/seed.ts'
 import { content, freshDatabase, type TestDatabase } from '../helper.ts'
 
 const LISTS = 8
@@ -21,7 +23,8 @@ const ABORTS = Number(process.env.CARRINHO_TEST_ABORTS ?? 400)
 const THINGS = ['Leite', 'Pão', 'Sal', 'Alho', 'Figos', 'Arroz']
 const TIME_MS = 60_000
 
-const anyOf = <T>(all: readonly T[]): T => all[Math.floor(Math.random() * all.length)] as T
+const random = createRandom('galera writers')
+const anyOf = <T>(all: readonly T[]): T => all[Math.floor(random() * all.length)] as T
 
 /** Transactions that another node's write ended on this one, while they were open or as they were committed. */
 async function countAborts(node: string): Promise<number> {
@@ -42,12 +45,12 @@ async function write(
   isOver: () => boolean
 ) {
   const carts = cartRules(store)
-  for (let n = 0; !isOver(); n++) {
-    const key = `${Math.random().toString(36).slice(2)}-${n}`
+  while (!isOver()) {
+    const key = randomUUID()
     const { items } = (await carts.view(store.begin(TIME_MS), list)) ?? assert.fail('the list is there')
     const ids = items.map(({ id }) => id)
     const db = store.begin(TIME_MS)
-    const chance = Math.random()
+    const chance = random()
     const outcome =
       chance < 0.4 || ids.length === 0
         ? await carts.addItems(db, list, [content({ type: anyOf(THINGS) }), content({ type: anyOf(THINGS) })], {

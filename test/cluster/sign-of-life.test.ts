@@ -4,10 +4,11 @@ import http from 'node:http'
 import net from 'node:net'
 import { describe, test } from 'node:test'
 import {
-  type Env,
   eventually,
   forEachEngine,
   freshDatabase,
+  patiently,
+  portOf,
   request,
   type Scope,
   signedIn,
@@ -17,26 +18,28 @@ import {
   type TestServer,
   tcpProxy,
   untilByTurns,
-  wait,
   webBalancer
 } from '../helper.ts'
 
-/** A request may wait this long for its database, longer than the balancer waits for a silent server. */
-const patient = { DB_CONNECT_MS: '6000', DB_STATEMENT_MS: '6000', DB_REQUEST_MS: '9000' }
-const OUTAGE_MS = 4_500
+/** HAProxy gives up on a server that is silent for this long. The lab allows less, but a test machine may be busy. */
+const SERVER_TIMEOUT_MS = Number(patiently(3000))
+const INTERIM_INTERVAL_MS = 500
+/** No database timeout expires during an outage of these tests: each outage ends on an event. */
+const patient = { DB_CONNECT_MS: '60000', DB_STATEMENT_MS: '60000', DB_REQUEST_MS: '60000' }
 
-/** The status, and those of the interim answers that came before. */
-function getWithInterim(url: string, headers: Record<string, string>) {
-  return new Promise<{ status: number; interim: number[] }>((resolve, reject) => {
-    const interim: number[] = []
+/** Starts a request. `interim` grows as interim responses arrive. */
+function startRequest(url: string, headers: Record<string, string>) {
+  const interim: number[] = []
+  const response = new Promise<{ status: number; interim: number[] }>((resolve, reject) => {
     http
-      .get(url, { agent: false, headers }, answer => {
-        answer.resume()
-        answer.once('end', () => resolve({ status: answer.statusCode ?? 0, interim }))
+      .get(url, { agent: false, headers }, message => {
+        message.resume()
+        message.once('end', () => resolve({ status: message.statusCode ?? 0, interim }))
       })
       .on('information', ({ statusCode }) => interim.push(statusCode))
       .once('error', reject)
   })
+  return { interim, response }
 }
 
 /** All that the server sends to a client of HTTP/1.0. */
@@ -54,38 +57,57 @@ const cookieOf = (client: { cookies: Map<string, string> }) =>
 
 const asked = { 'x-carrinho-interim': '102' }
 
-/** Asks for the list while the database says nothing for a while. */
-async function askSlowly(t: Scope, env: Env = {}, as: Record<string, string> = asked) {
+/** A server that reaches its database through a proxy, and a signed-in client. */
+async function startSite(t: Scope) {
   const database = await freshDatabase(t, 'mariadb')
-  const proxy = await tcpProxy(t, Number(new URL(database.url as string).port))
-  const server = await startServer(t, { ...database.envThrough(proxy.port), ...patient, ...env })
+  const proxy = await tcpProxy(t, portOf(database))
+  const env = { ...database.envThrough(proxy.port), ...patient }
+  const server = await startServer(t, env)
   const client = await signedIn(t, server)
-  proxy.freeze()
-  const answer = getWithInterim(`${server.url}/carrinho/`, { ...as, cookie: cookieOf(client) })
-  await wait(OUTAGE_MS)
-  await proxy.restore()
-  return answer
+  const cookie = cookieOf(client)
+  return {
+    env,
+    server,
+    client,
+    cookie,
+    /** Freezes the database and calls `send`. The outage ends when a later request has received `count` interim responses. */
+    async duringOutage<T>(count: number, send: () => Promise<T>): Promise<T> {
+      proxy.freeze()
+      const result = send()
+      const control = startRequest(`${server.url}/carrinho/`, { ...asked, cookie })
+      await eventually(() => assert.ok(control.interim.length >= count, `interim responses: ${control.interim}`))
+      await proxy.restore()
+      return (await Promise.all([result, control.response]))[0]
+    }
+  }
 }
 
 forEachEngine('while its database is slow, a web server', () => {
-  test('tells a trusted balancer that asks for it twice a second that it is alive', async t => {
-    const { status, interim } = await askSlowly(t)
+  test('sends 102 repeatedly to a trusted balancer that requests it', async t => {
+    const { server, cookie, duringOutage } = await startSite(t)
+    const send = () => startRequest(`${server.url}/carrinho/`, { ...asked, cookie }).response
+    const { status, interim } = await duringOutage(4, send)
     assert.equal(status, 200)
-    assert.ok(interim.length >= 3 && interim.every(code => code === 102), `interim answers: ${interim}`)
+    assert.ok(interim.length >= 3 && interim.every(code => code === 102), `interim responses: ${interim}`)
   })
 
-  test('sends the answer alone where nobody asks for more: some balancers take the first status line for it', async t => {
+  test('sends no 102 unless it is requested: some balancers take it for the final response', async t => {
+    const { server, cookie, duringOutage } = await startSite(t)
     const others: Record<string, string>[] = [
       { accept: 'text/html', 'sec-fetch-mode': 'navigate' },
       { 'x-carrinho-interim': '' }
     ]
-    for (const as of others) {
-      assert.deepEqual(await askSlowly(t, {}, as), { status: 200, interim: [] }, JSON.stringify(as))
+    for (const headers of others) {
+      const send = () => startRequest(`${server.url}/carrinho/`, { ...headers, cookie }).response
+      assert.deepEqual(await duringOutage(4, send), { status: 200, interim: [] }, JSON.stringify(headers))
     }
   })
 
-  test('sends nobody else an answer that old clients do not know', async t => {
-    assert.deepEqual(await askSlowly(t, { TRUST_PROXY: '192.0.2.1' }), { status: 200, interim: [] })
+  test('sends no 102 to a client that is not a trusted balancer', async t => {
+    const { env, cookie, duringOutage } = await startSite(t)
+    const distrusting = await startServer(t, { ...env, TRUST_PROXY: '192.0.2.1' })
+    const send = () => startRequest(`${distrusting.url}/carrinho/`, { ...asked, cookie }).response
+    assert.deepEqual(await duringOutage(4, send), { status: 200, interim: [] })
   })
 }, ['mariadb'])
 
@@ -94,41 +116,25 @@ describe('behind HAProxy with a short server timeout', { skip: skipWithoutHaprox
     const balancer = (servers: TestServer[]) =>
       webBalancer(servers, {
         isChecked: false,
-        // Silence is death, as in the lab, where it is half as long: a test machine may be busy.
         defaults: [
-          'timeout server 3s',
+          `timeout server ${SERVER_TIMEOUT_MS}ms`,
           'retry-on conn-failure empty-response response-timeout',
           'option http-buffer-request'
         ],
         frontend: ['http-request set-header X-Carrinho-Interim 102']
       })
 
-    /** Somebody signed in on the one web server behind HAProxy, and the way from there to the database. */
-    const behindBalancer = async (t: Scope) => {
-      const database = await freshDatabase(t, 'mariadb')
-      const proxy = await tcpProxy(t, Number(new URL(database.url as string).port))
-      const server = await startServer(t, { ...database.envThrough(proxy.port), ...patient })
-      const front = await startHaproxy(t, balancer([server]))
-      return { proxy, front, client: await signedIn(t, front) }
-    }
-
     test('that waits for its database is waited for, and no other is asked instead', async t => {
-      const { proxy, client } = await behindBalancer(t)
-      proxy.freeze()
-      const reply = client.get('/carrinho/')
-      await wait(OUTAGE_MS)
-      await proxy.restore()
-      assert.equal((await reply).status, 200)
+      const { server, client, duringOutage } = await startSite(t)
+      client.moveTo(await startHaproxy(t, balancer([server])))
+      const longerThanTimeout = SERVER_TIMEOUT_MS / INTERIM_INTERVAL_MS + 2
+      assert.equal((await duringOutage(longerThanTimeout, () => client.get('/carrinho/'))).status, 200)
     })
 
     test('that waits for its database sends no interim answer to an HTTP/1.0 client, which knows none', async t => {
-      const { proxy, front, client } = await behindBalancer(t)
-      proxy.freeze()
-      const reply = getAsOldClient(front.port, '/carrinho/', cookieOf(client))
-      // HAProxy waits 3 s for silence.
-      await wait(1_500)
-      await proxy.restore()
-      assert.match(await reply, /^HTTP\/1\.\d 200 /)
+      const { server, cookie, duringOutage } = await startSite(t)
+      const front = await startHaproxy(t, balancer([server]))
+      assert.match(await duringOutage(2, () => getAsOldClient(front.port, '/carrinho/', cookie)), /^HTTP\/1\.\d 200 /)
     })
 
     test('that is frozen is given up, and the write goes to the other one, once', async t => {
@@ -151,7 +157,7 @@ describe('behind HAProxy with a short server timeout', { skip: skipWithoutHaprox
       frozen.process.kill('SIGCONT')
       await eventually(async () => assert.equal((await request(`${frozen.url}/health/live`)).status, 200))
       assert.deepEqual((await client.items()).map(item => item.tipo).sort(), ['item 0', 'item 1', 'item 2', 'item 3'])
-      assert.ok(Math.max(...slowest) > 2000, 'the frozen one was asked first at least once')
+      assert.ok(Math.max(...slowest) > SERVER_TIMEOUT_MS / 2, 'the frozen one was asked first at least once')
     })
   }, ['mariadb'])
 })

@@ -1,28 +1,26 @@
 import assert from 'node:assert/strict'
 import { readFile } from 'node:fs/promises'
 import { test } from 'node:test'
+import { oneStore } from '../helper/one-store.ts'
 import {
   Client,
   eventually,
   forEachEngine,
   freshDatabase,
-  patiently,
   portOf,
   signedIn,
   startServer,
-  tcpProxy
+  tcpProxy,
+  withinMs
 } from '../helper.ts'
 
 /** A line of /proc/net/tcp: https://docs.kernel.org/networking/proc_net_tcp.html */
 const TCP_CONNECTION = /^ *\d+: \w+:(\w+) \w+:\w+ (\w+) \w+:\w+ (\w+):(\w+)/gm
 
-/** The database gives up a transaction that stands still after 2 s; the rest is for a slow machine. */
-const OTHERS_WAIT_MS = Number(patiently(4000))
-
 forEachEngine(
   'a web server that stands still in the middle of a change',
   engine => {
-    test('keeps nobody from the list for long, and does its change once when it goes on', async t => {
+    test('loses its lock while it is frozen, and applies its change once when it resumes', async t => {
       const database = await freshDatabase(t, engine)
       let atInsert = () => {}
       const way = await tcpProxy(t, portOf(database), chunk => {
@@ -49,10 +47,8 @@ forEachEngine(
       const addSalt = () => client.addItem({ tipo: 'Sal' }, { operation: 'salt' })
       const late = addSalt()
       await stopped
-      const since = performance.now()
+      // The frozen server holds the list's lock, so this succeeds only if the database ends that transaction.
       assert.equal((await elsewhere.addItem({ tipo: 'Alho' })).status, 303)
-      const waitedMs = performance.now() - since
-      assert.ok(waitedMs < OTHERS_WAIT_MS, `others waited ${Math.round(waitedMs)} ms`)
 
       standing.process.kill('SIGCONT')
       await late
@@ -60,6 +56,16 @@ forEachEngine(
       assert.equal((await addSalt()).status, 303)
       const there = (await elsewhere.items()).map(({ tipo, quantidade }) => `${quantidade} ${tipo}`)
       assert.deepEqual(there.sort(), ['5 Alho', '5 Leite', '5 Sal'])
+    })
+
+    test('holds its lock for two seconds at most: that is the timeout for idle transactions', async t => {
+      const { store } = await oneStore(t, (await freshDatabase(t, engine)).env)
+      const [query, expected] =
+        engine === 'mariadb'
+          ? ['select @@idle_transaction_timeout', '2']
+          : ["select current_setting('idle_in_transaction_session_timeout')", '2s']
+      const { rows } = await store.dialect.transaction(store.begin(withinMs.answer), run => run(query, [], true))
+      assert.equal(String(rows), expected)
     })
   },
   ['mariadb', 'postgres']

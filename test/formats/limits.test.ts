@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { MAX_FILE, MAX_LINES } from '../../src/lists/formats/lists-in-file.ts'
 import { readLists } from '../../src/lists/formats/read.ts'
+import { tableIn } from '../../src/lists/formats/table.ts'
 import { MAX_ITEMS } from '../../src/lists/item-schema.ts'
 import { listForm } from '../../src/lists/list-schema.ts'
 import { read, told } from './reading.ts'
@@ -45,19 +46,12 @@ describe('a file that is', () => {
     }
   })
 
-  test('one row of two million cells takes no more of the processor than as large a file of rows', () => {
-    const head = 'Artigo;Quantidade\n'
-    const leastMs = (text: string) => {
-      const tries = Array.from({ length: 3 }, () => {
-        const before = process.cpuUsage()
-        read(text)
-        return process.cpuUsage(before).user
-      })
-      return Math.min(...tries) / 1000
-    }
-    const rows = Array.from({ length: 9000 }, (_, index) => `${`sal ${index} `.padEnd(440, 'de mesa ')};1\n`)
-    const [wide, long] = [leastMs(head + 'a;'.repeat(2_000_000)), leastMs(head + rows.join(''))]
-    assert.ok(wide < long, `${wide} ms to ${long} ms`)
+  test('one row of two million cells is cut to 101 cells before they are interpreted', () => {
+    const table = tableIn(`Artigo;Quantidade\n${'a;'.repeat(2_000_000)}`)
+    assert.deepEqual(
+      table?.rows.map(row => row.length),
+      [2, 101]
+    )
   })
 
   test('full of values that are no items is refused in words', () => {

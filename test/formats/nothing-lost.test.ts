@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
 import { readLists } from '../../src/lists/formats/read.ts'
 import { MAX_NAME } from '../../src/lists/list-schema.ts'
 import { isQuantity, MAX_UNIT } from '../../src/lists/quantity.ts'
 import { MAX_NOTE } from '../../src/lists/quick-entry/entries.ts'
 import { isVisible, lengthOf, MAX_TEXT } from '../../src/text.ts'
 import { cases } from '../helper/fast.ts'
+import { fc } from '../helper/fast-check.ts'
 
 /** `W` is a word of its own each time. */
 const shapes = {

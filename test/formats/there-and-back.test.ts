@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
 import { type Language, languages } from '../../src/i18n/index.ts'
 import type { FileItem, FileList } from '../../src/lists/formats/lists-in-file.ts'
 import { readLists } from '../../src/lists/formats/read.ts'
@@ -8,6 +7,7 @@ import { type FileFormat, fileFormats, writeLists } from '../../src/lists/format
 import { MAX_QUANTITY, ONE, readUnit, unitFor } from '../../src/lists/quantity.ts'
 import { hasControl, isVisible, withoutUnseen } from '../../src/text.ts'
 import { cases } from '../helper/fast.ts'
+import { fc } from '../helper/fast-check.ts'
 
 const item = (type: string, more: Partial<FileItem> = {}): FileItem => ({
   type,

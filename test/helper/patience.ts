@@ -18,27 +18,13 @@ export async function eventually<T>(
   fn: () => T | Promise<T>,
   options: { withinMs?: number; everyMs?: number } = {}
 ): Promise<T> {
-  const deadline = Date.now() + (options.withinMs ?? withinMs.recovery)
+  const deadline = performance.now() + (options.withinMs ?? withinMs.recovery)
   while (true) {
     try {
       return await fn()
     } catch (error) {
-      if (Date.now() > deadline) throw error
+      if (performance.now() > deadline) throw error
     }
     await wait(options.everyMs ?? 25)
-  }
-}
-
-/** For what is counted in a window of time: tries again, where it took longer than the window and so says nothing. */
-export async function inOneWindow(windowMs: number, attempt: () => Promise<void>): Promise<void> {
-  for (let time = 1; ; time++) {
-    const begin = performance.now()
-    const isInTime = () => performance.now() - begin < windowMs
-    try {
-      await attempt()
-      if (isInTime()) return
-    } catch (error) {
-      if (isInTime() || time === 5) throw error
-    }
   }
 }

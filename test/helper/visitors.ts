@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { randomBytes, randomInt } from 'node:crypto'
+import { randomBytes } from 'node:crypto'
 import http from 'node:http'
 import https from 'node:https'
 import { formsOfList, type PageForm, readForms } from '../../lab/workload/forms.ts'
@@ -33,11 +33,20 @@ export function newAccount(): Account {
   return { email: `ana-${unique}@example.org`, password: `palavra-passe ${unique}`, name: 'Ana Sousa' }
 }
 
+let clientCount = 0
+
+/** Unique within the process. Each octet has three digits, so that no address is a prefix of another. */
+function nextClientAddress(): string {
+  const number = clientCount++
+  const octets = [number / 10_000, number / 100, number].map(part => 100 + (Math.floor(part) % 100))
+  return `10.${octets.join('.')}`
+}
+
 /** What a browser without scripts does: keeps cookies, sends forms with the page's hidden fields, has one address. */
 export class Client {
   url: string
   readonly cookies = new Map<string, string>()
-  readonly address = `10.${randomInt(256)}.${randomInt(256)}.${randomInt(1, 255)}`
+  readonly address = nextClientAddress()
   /** The last HTML page it saw, where the hidden fields come from. */
   page = ''
   readonly #agent: http.Agent

@@ -20,7 +20,8 @@ import {
   signedIn,
   startServer,
   type TestDatabase,
-  visibleText
+  visibleText,
+  withinMs
 } from '../helper.ts'
 
 type Row = Record<string, unknown>
@@ -61,7 +62,7 @@ const seeGone = (database: TestDatabase, id: number, lists: number[]): Promise<v
       const found = await left(database, id, lists)
       assert.deepEqual(found, none(found))
     },
-    { withinMs: 60_000 }
+    { withinMs: 2 * withinMs.recovery }
   )
 
 /** As an import does, and a table that was made without AUTOINCREMENT. */

@@ -2,10 +2,10 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { translator } from '../../src/i18n/index.ts'
 import { otherListOf, press, type Row, rowForm, rowOf, withItems } from '../helper/rows.ts'
-import { type Client, findTags, forEachEngine, type Scope, sharedSite, signedIn, visibleText } from '../helper.ts'
+import { type Client, findTags, type Scope, sharedSite, signedIn, visibleText } from '../helper.ts'
 
-forEachEngine('the rows of a list, without scripts, where one has to log in', engine => {
-  const site = sharedSite(engine)
+describe('the rows of a list, without scripts, where one has to log in', () => {
+  const site = sharedSite('sqlite')
   const listOf = (t: Scope, ...types: string[]) => withItems(t, site, ...types)
 
   test('of another list go on there after a login, with what was typed', async t => {

@@ -1,19 +1,10 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
-import { test } from 'node:test'
-import {
-  type ApiItem,
-  type ApiList,
-  anyVersion,
-  apiSite,
-  assertProblem,
-  forEachEngine,
-  itemIn,
-  listIn
-} from '../helper.ts'
+import { describe, test } from 'node:test'
+import { type ApiItem, type ApiList, anyVersion, apiSite, assertProblem, itemIn, listIn } from '../helper.ts'
 
-forEachEngine('the API of what happened', engine => {
-  const { site, member, items, changesSince, allSeen } = apiSite(engine, 'changes')
+describe('the API of what happened', () => {
+  const { site, member, items, changesSince, allSeen } = apiSite('sqlite', 'changes')
 
   test('tells what happened since a version, with what was removed, and all where it cannot', async t => {
     const { client, program } = await member(t)

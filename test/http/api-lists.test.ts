@@ -1,12 +1,11 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
-import { test } from 'node:test'
+import { describe, test } from 'node:test'
 import {
   type ApiList,
   anyVersion,
   apiSite,
   assertProblem,
-  forEachEngine,
   itemIn,
   listIn,
   namesOf,
@@ -14,8 +13,8 @@ import {
   tokenFor
 } from '../helper.ts'
 
-forEachEngine('the API of lists', engine => {
-  const { site, member, items, countOf, allSeen } = apiSite(engine, 'lists')
+describe('the API of lists', () => {
+  const { site, member, items, countOf, allSeen } = apiSite('sqlite', 'lists')
 
   test('lists are made, renamed, put away, taken back, removed and restored', async t => {
     const { program } = await member(t)

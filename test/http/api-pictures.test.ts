@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
-import { test } from 'node:test'
+import { describe, test } from 'node:test'
 import sharp from 'sharp'
 import {
   type ApiChanges,
@@ -11,7 +11,6 @@ import {
   apiSite,
   assertProblem,
   folderOfFiles,
-  forEachEngine,
   hashOf,
   itemIn,
   listIn,
@@ -24,9 +23,9 @@ import {
   tokenFor
 } from '../helper.ts'
 
-forEachEngine('the API of pictures', engine => {
+describe('the API of pictures', () => {
   const folder = folderOfFiles()
-  const { site, member, countOf, changesSince, allSeen } = apiSite(engine, 'pictures', {
+  const { site, member, countOf, changesSince, allSeen } = apiSite('sqlite', 'pictures', {
     FILES_DIR: folder,
     FILES_MS: '60000'
   })

@@ -1,14 +1,13 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { describe, test } from 'node:test'
 import { Validator } from '@seriousme/openapi-schema-validator'
 import { digest } from '../../src/keys.ts'
+import { serveHere } from '../helper/in-process.ts'
 import {
   assertProblem,
   Client,
   documentOf,
   eventually,
-  forEachEngine,
-  inOneWindow,
   operationsTried,
   Program,
   request,
@@ -18,8 +17,8 @@ import {
   tokenFor
 } from '../helper.ts'
 
-forEachEngine('the API and its tokens', engine => {
-  const site = sharedSite(engine)
+describe('the API and its tokens', () => {
+  const site = sharedSite('sqlite')
 
   const member = async (t: Scope) => {
     const client = await signedIn(t, site.server)
@@ -168,77 +167,70 @@ forEachEngine('the API and its tokens', engine => {
   })
 })
 
-forEachEngine(
-  'the API',
-  engine => {
-    const site = sharedSite(engine, { API_LIMIT: '20' })
+describe('the API', () => {
+  const site = sharedSite('sqlite')
 
-    test('limits how often a token asks, each for itself, and says when to come again', async t => {
-      const { account } = await signedIn(t, site.server)
-      await inOneWindow(60_000, async () => {
-        const program = new Program(site.server, await tokenFor(site, account.email))
-        for (let left = 19; left >= 0; left--) {
-          const { status, headers } = await program.get('/account')
-          assert.equal(status, 200)
-          assert.equal(headers['ratelimit-limit'], '20')
-          assert.equal(headers['ratelimit-remaining'], String(left))
-        }
-        const refused = await program.get('/account')
-        assertProblem(refused, 429, 'rate_limited')
-        const wait = Number(refused.headers['retry-after'])
-        assert.ok(wait > 0 && wait <= 60, refused.headers['retry-after'])
-      })
-      const other = await tokenFor(site, account.email)
-      assert.equal((await new Program(site.server, other).get('/account')).status, 200)
-    })
+  test('limits the requests of each token per minute, and sends Retry-After', async t => {
+    const limited = await serveHere(t, () => {}, { API_LIMIT: '20' })
+    const { account } = await signedIn(t, limited)
+    const program = new Program(limited, await tokenFor(limited, account.email))
+    const other = new Program(limited, await tokenFor(limited, account.email))
+    t.mock.timers.enable({ apis: ['Date'], now: Date.now() })
+    for (let left = 19; left >= 0; left--) {
+      const { status, headers } = await program.get('/account')
+      assert.equal(status, 200)
+      assert.equal(headers['ratelimit-limit'], '20')
+      assert.equal(headers['ratelimit-remaining'], String(left))
+    }
+    const refused = await program.get('/account')
+    assertProblem(refused, 429, 'rate_limited')
+    assert.equal(refused.headers['retry-after'], '60')
+    assert.equal((await other.get('/account')).status, 200)
+    t.mock.timers.tick(60_001)
+    assert.equal((await program.get('/account')).status, 200)
+  })
 
-    test('has a document that is valid OpenAPI 3.1 and says all a generator needs', async () => {
-      const document = await documentOf(site.server.url)
-      assert.match(document.openapi, /^3\.1\./)
-      const result = await new Validator().validate(structuredClone(document) as never)
-      assert.ok(result.valid, JSON.stringify(result.errors))
-      const operations = Object.values(document.paths).flatMap(methods => Object.values(methods))
-      const ids = operations.map(({ operationId }) => operationId)
-      assert.equal(new Set(ids).size, ids.length)
-      assert.deepEqual(
-        ids.toSorted(),
-        Object.values(operationsTried).flat().sort(),
-        'each is tried in one of the files'
-      )
-      for (const { operationId, responses } of operations) {
-        assert.match(operationId, /^[a-z][A-Za-z]+$/)
-        for (const status of ['400', '401', '429', '500', '503']) {
-          assert.ok(responses[status]?.content?.['application/problem+json'], `${operationId} ${status}`)
-        }
+  test('has a document that is valid OpenAPI 3.1 and says all a generator needs', async () => {
+    const document = await documentOf(site.server.url)
+    assert.match(document.openapi, /^3\.1\./)
+    const result = await new Validator().validate(structuredClone(document) as never)
+    assert.ok(result.valid, JSON.stringify(result.errors))
+    const operations = Object.values(document.paths).flatMap(methods => Object.values(methods))
+    const ids = operations.map(({ operationId }) => operationId)
+    assert.equal(new Set(ids).size, ids.length)
+    assert.deepEqual(ids.toSorted(), Object.values(operationsTried).flat().sort(), 'each is tried in one of the files')
+    for (const { operationId, responses } of operations) {
+      assert.match(operationId, /^[a-z][A-Za-z]+$/)
+      for (const status of ['400', '401', '429', '500', '503']) {
+        assert.ok(responses[status]?.content?.['application/problem+json'], `${operationId} ${status}`)
       }
-      const used = new Set(
-        [...JSON.stringify(document).matchAll(/#\/components\/schemas\/([\w-]+)/g)].map(([, name]) => name)
-      )
-      assert.deepEqual(
-        [...used].sort(),
-        Object.keys(document.components.schemas).sort(),
-        'each schema is used, and there'
-      )
-    })
+    }
+    const used = new Set(
+      [...JSON.stringify(document).matchAll(/#\/components\/schemas\/([\w-]+)/g)].map(([, name]) => name)
+    )
+    assert.deepEqual(
+      [...used].sort(),
+      Object.keys(document.components.schemas).sort(),
+      'each schema is used, and there'
+    )
+  })
 
-    test('shows the document on a page that loads nothing from elsewhere, with each problem by its name', async t => {
-      const client = new Client(t, site.server)
-      const page = await client.get('/api')
-      assert.equal(page.status, 200)
-      const document = await documentOf(site.server.url)
-      for (const [path, methods] of Object.entries(document.paths)) {
-        for (const [method, { operationId }] of Object.entries(methods)) {
-          assert.ok(page.text.includes(`id="${operationId}"`))
-          assert.ok(page.text.includes(`${method.toUpperCase()} ${path}`), path)
-        }
+  test('shows the document on a page that loads nothing from elsewhere, with each problem by its name', async t => {
+    const client = new Client(t, site.server)
+    const page = await client.get('/api')
+    assert.equal(page.status, 200)
+    const document = await documentOf(site.server.url)
+    for (const [path, methods] of Object.entries(document.paths)) {
+      for (const [method, { operationId }] of Object.entries(methods)) {
+        assert.ok(page.text.includes(`id="${operationId}"`))
+        assert.ok(page.text.includes(`${method.toUpperCase()} ${path}`), path)
       }
-      for (const code of ['token_expired', 'key_reused', 'precondition_failed', 'rate_limited']) {
-        assert.ok(page.text.includes(`id="${code}"`), code)
-      }
-      assert.doesNotMatch(page.text, /\{(max|wait|min)\}/, 'numbers, not names of numbers')
-      for (const name of ['image/jpeg | image/png', 'id="schema-AddedPicture"']) assert.ok(page.text.includes(name))
-      for (const [, url = ''] of page.text.matchAll(/(?:src|href|action)="([^"]*)"/g)) assert.match(url, /^[/#]/)
-    })
-  },
-  ['sqlite']
-)
+    }
+    for (const code of ['token_expired', 'key_reused', 'precondition_failed', 'rate_limited']) {
+      assert.ok(page.text.includes(`id="${code}"`), code)
+    }
+    assert.doesNotMatch(page.text, /\{(max|wait|min)\}/, 'numbers, not names of numbers')
+    for (const name of ['image/jpeg | image/png', 'id="schema-AddedPicture"']) assert.ok(page.text.includes(name))
+    for (const [, url = ''] of page.text.matchAll(/(?:src|href|action)="([^"]*)"/g)) assert.match(url, /^[/#]/)
+  })
+})

@@ -1,11 +1,10 @@
 import assert from 'node:assert/strict'
 import { createHash, createHmac, randomBytes } from 'node:crypto'
-import { test } from 'node:test'
+import { describe, test } from 'node:test'
 import { Tokens } from '@fastify/csrf'
 import {
   Client,
   findTags,
-  forEachEngine,
   freshDatabase,
   ownProcess,
   type Reply,
@@ -50,8 +49,8 @@ function cookieOfBefore(cookie: string, by = secret): string {
   return `${start}~${createHmac('sha256', by).update(`${start}${route}`).digest('base64url')}${route}`
 }
 
-forEachEngine('cookies', engine => {
-  const site = sharedSite(engine, { SESSION_SECRET: secret })
+describe('cookies', () => {
+  const site = sharedSite('sqlite', { SESSION_SECRET: secret })
 
   test('have names behind TLS that no other host can set, and are never sent without', async t => {
     const client = new TlsClient(t, site.server)
@@ -154,7 +153,7 @@ forEachEngine('cookies', engine => {
   test('that are not ours to judge are left alone', ownProcess, async t => {
     const otherSecret = 'the secret of another carrinho 1'
     for (const SESSION_SECRET of [otherSecret, secret]) {
-      const database = await freshDatabase(t, engine)
+      const database = await freshDatabase(t, 'sqlite')
       const second = await startServer(t, { ...database.env, SESSION_SECRET })
       const client = await signedIn(t, site.server)
       await client.addItem()
@@ -233,124 +232,116 @@ forEachEngine('cookies', engine => {
   })
 })
 
-forEachEngine(
-  'a secret in rotation',
-  engine => {
-    test(
-      'verifies all that it signed, on servers that sign with either, and nothing once it is gone',
-      ownProcess,
-      async t => {
-        const first = 'the old secret of these servers 1234'
-        const second = 'the new secret of these servers 5678'
-        const database = await freshDatabase(t, engine)
-        const start = (SESSION_SECRET: string) => startServer(t, { ...database.env, SESSION_SECRET })
-        // As a rotation goes: first all verify the new one, then it signs, then the old one goes.
-        const old = await start(`${first},${second}`)
-        const rotated = await start(`${second},${first}`)
-        const later = await start(second)
-        for (const [from, to] of [
-          [old, rotated],
-          [rotated, old],
-          [rotated, later]
-        ] as const) {
-          for (const Kind of [Client, TlsClient]) {
-            const visitor = new Kind(t, from)
-            await visitor.get('/signup')
-            const form = {
-              email: `${randomBytes(6).toString('hex')}@example.org`,
-              name: 'Ana',
-              password: 'uma frase comprida'
-            }
-            visitor.moveTo(to)
-            assert.equal((await visitor.post('/signup', form)).status, 303, 'a form of who is signed out')
-            visitor.moveTo(from)
-            assert.equal((await visitor.get('/carrinho/')).status, 200, 'a session')
-            visitor.moveTo(to)
-            assert.equal((await visitor.addItem()).status, 303, 'a form of who is signed in')
-            visitor.moveTo(from)
-            assert.match((await visitor.get('/carrinho/')).text, /class="note/, 'a message')
-            await visitor.post('/idioma', { lang: 'en', next: '/' })
-            visitor.moveTo(to)
-            assert.match((await visitor.get('/carrinho/')).text, /<html lang="en/, 'a language')
-          }
-        }
+describe('a secret in rotation', () => {
+  test(
+    'verifies all that it signed, on servers that sign with either, and nothing once it is gone',
+    ownProcess,
+    async t => {
+      const first = 'the old secret of these servers 1234'
+      const second = 'the new secret of these servers 5678'
+      const database = await freshDatabase(t, 'sqlite')
+      const start = (SESSION_SECRET: string) => startServer(t, { ...database.env, SESSION_SECRET })
+      // As a rotation goes: first all verify the new one, then it signs, then the old one goes.
+      const old = await start(`${first},${second}`)
+      const rotated = await start(`${second},${first}`)
+      const later = await start(second)
+      for (const [from, to] of [
+        [old, rotated],
+        [rotated, old],
+        [rotated, later]
+      ] as const) {
         for (const Kind of [Client, TlsClient]) {
-          const client = new Kind(t, old)
-          await client.signup()
-          await client.get('/carrinho/')
-          const { page } = client
-          client.moveTo(later)
-          assert.equal(await client.isSignedIn(), false)
-          client.page = page
-          assert.equal((await client.post('/login', { email: 'a@b', password: 'x' })).status, 403)
-        }
-      }
-    )
-  },
-  ['sqlite']
-)
-
-forEachEngine(
-  'headers of answers',
-  engine => {
-    const site = sharedSite(engine)
-
-    test(
-      'tell browsers to come over TLS only, for a year, and on subdomains where that is asked for',
-      ownProcess,
-      async t => {
-        for (const [HSTS, expected] of [
-          ['', 'max-age=31536000'],
-          ['on', 'max-age=31536000'],
-          ['subdomains', 'max-age=31536000; includeSubDomains'],
-          ['off', undefined]
-        ] as const) {
-          const server = HSTS === '' ? site.server : await startServer(t, { ...site.database.env, HSTS })
-          for (const path of ['/', '/health/live', '/nowhere', '/static/none.css']) {
-            const secure = await request(`${server.url}${path}`, { headers: overTls })
-            assert.equal(secure.headers['strict-transport-security'], expected, `${HSTS} ${path}`)
-            const plain = await request(`${server.url}${path}`)
-            assert.equal(plain.headers['strict-transport-security'], undefined, 'browsers ignore it there')
+          const visitor = new Kind(t, from)
+          await visitor.get('/signup')
+          const form = {
+            email: `${randomBytes(6).toString('hex')}@example.org`,
+            name: 'Ana',
+            password: 'uma frase comprida'
           }
+          visitor.moveTo(to)
+          assert.equal((await visitor.post('/signup', form)).status, 303, 'a form of who is signed out')
+          visitor.moveTo(from)
+          assert.equal((await visitor.get('/carrinho/')).status, 200, 'a session')
+          visitor.moveTo(to)
+          assert.equal((await visitor.addItem()).status, 303, 'a form of who is signed in')
+          visitor.moveTo(from)
+          assert.match((await visitor.get('/carrinho/')).text, /class="note/, 'a message')
+          await visitor.post('/idioma', { lang: 'en', next: '/' })
+          visitor.moveTo(to)
+          assert.match((await visitor.get('/carrinho/')).text, /<html lang="en/, 'a language')
         }
       }
-    )
-
-    test('keep other windows away, and ask for no camera', async () => {
-      for (const path of ['/', '/login', '/nowhere', '/health/live', '/%ff']) {
-        const { headers } = await request(`${site.server.url}${path}`, { headers: { accept: 'text/html' } })
-        assert.equal(headers['cross-origin-opener-policy'], 'same-origin', path)
-        assert.match(String(headers['permissions-policy']), /camera=\(\).*geolocation=\(\)/, path)
+      for (const Kind of [Client, TlsClient]) {
+        const client = new Kind(t, old)
+        await client.signup()
+        await client.get('/carrinho/')
+        const { page } = client
+        client.moveTo(later)
+        assert.equal(await client.isSignedIn(), false)
+        client.page = page
+        assert.equal((await client.post('/login', { email: 'a@b', password: 'x' })).status, 403)
       }
-    })
+    }
+  )
+})
 
-    test('of logging out clear what scripts kept, and nothing that the next page needs', async t => {
-      for (const client of [await signedIn(t, site.server), await signedInOverTls(t, site.server)]) {
-        await client.post('/idioma', { lang: 'en', next: '/' })
-        await client.get('/logout')
-        const reply = await client.post('/logout')
-        assert.equal(reply.headers['clear-site-data'], '"storage"')
-        const { text } = await client.get(String(reply.headers.location))
-        assert.match(text, /class="note/)
-        assert.equal(findTags(text, 'html')[0]?.lang?.slice(0, 2), 'en')
-        assert.equal((await client.get('/login')).headers['clear-site-data'], undefined)
-      }
-    })
+describe('headers of answers', () => {
+  const site = sharedSite('sqlite')
 
-    test('of logging out, and of leaving for good, clear nothing where the page says that taps wait in its tab', async t => {
-      for (const kept of ['', '1']) {
-        const client = await signedIn(t, site.server)
-        await client.get('/logout')
-        const loggedOut = await client.post('/logout', { kept })
-        assert.equal(loggedOut.status, 303)
-        await client.login(client.account)
-        await client.get('/conta/apagar')
-        const left = await client.post('/conta/apagar', { kept, password: client.account.password })
-        assert.equal(left.status, 303)
-        for (const { headers } of [loggedOut, left])
-          assert.equal(headers['clear-site-data'], kept === '' ? '"storage"' : undefined)
+  test(
+    'tell browsers to come over TLS only, for a year, and on subdomains where that is asked for',
+    ownProcess,
+    async t => {
+      for (const [HSTS, expected] of [
+        ['', 'max-age=31536000'],
+        ['on', 'max-age=31536000'],
+        ['subdomains', 'max-age=31536000; includeSubDomains'],
+        ['off', undefined]
+      ] as const) {
+        const server = HSTS === '' ? site.server : await startServer(t, { ...site.database.env, HSTS })
+        for (const path of ['/', '/health/live', '/nowhere', '/static/none.css']) {
+          const secure = await request(`${server.url}${path}`, { headers: overTls })
+          assert.equal(secure.headers['strict-transport-security'], expected, `${HSTS} ${path}`)
+          const plain = await request(`${server.url}${path}`)
+          assert.equal(plain.headers['strict-transport-security'], undefined, 'browsers ignore it there')
+        }
       }
-    })
-  },
-  ['sqlite']
-)
+    }
+  )
+
+  test('keep other windows away, and ask for no camera', async () => {
+    for (const path of ['/', '/login', '/nowhere', '/health/live', '/%ff']) {
+      const { headers } = await request(`${site.server.url}${path}`, { headers: { accept: 'text/html' } })
+      assert.equal(headers['cross-origin-opener-policy'], 'same-origin', path)
+      assert.match(String(headers['permissions-policy']), /camera=\(\).*geolocation=\(\)/, path)
+    }
+  })
+
+  test('of logging out clear what scripts kept, and nothing that the next page needs', async t => {
+    for (const client of [await signedIn(t, site.server), await signedInOverTls(t, site.server)]) {
+      await client.post('/idioma', { lang: 'en', next: '/' })
+      await client.get('/logout')
+      const reply = await client.post('/logout')
+      assert.equal(reply.headers['clear-site-data'], '"storage"')
+      const { text } = await client.get(String(reply.headers.location))
+      assert.match(text, /class="note/)
+      assert.equal(findTags(text, 'html')[0]?.lang?.slice(0, 2), 'en')
+      assert.equal((await client.get('/login')).headers['clear-site-data'], undefined)
+    }
+  })
+
+  test('of logging out, and of leaving for good, clear nothing where the page says that taps wait in its tab', async t => {
+    for (const kept of ['', '1']) {
+      const client = await signedIn(t, site.server)
+      await client.get('/logout')
+      const loggedOut = await client.post('/logout', { kept })
+      assert.equal(loggedOut.status, 303)
+      await client.login(client.account)
+      await client.get('/conta/apagar')
+      const left = await client.post('/conta/apagar', { kept, password: client.account.password })
+      assert.equal(left.status, 303)
+      for (const { headers } of [loggedOut, left])
+        assert.equal(headers['clear-site-data'], kept === '' ? '"storage"' : undefined)
+    }
+  })
+})

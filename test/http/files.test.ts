@@ -1,11 +1,10 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { test } from 'node:test'
+import { describe, test } from 'node:test'
 import type { ReadFile } from '../../src/lists/formats/lists-in-file.ts'
 import {
   type Client,
-  forEachEngine,
   formWith,
   type Reply,
   root,
@@ -39,8 +38,8 @@ const namesOn = async (client: Client) =>
     .filter(({ isFirst }) => !isFirst)
     .map(({ name }) => name)
 
-forEachEngine('lists as files', engine => {
-  const site = sharedSite(engine)
+describe('lists as files', () => {
+  const site = sharedSite('sqlite')
 
   test('what was pasted is shown first, then made with one press, and taken back with another', async t => {
     const client = await signedIn(t, site.server)

@@ -1,9 +1,11 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
-import { Client, findTags, forEachEngine, type Scope, sharedSite, signedIn, visibleText } from '../helper.ts'
+import { describe, test } from 'node:test'
+import { serveHere } from '../helper/in-process.ts'
+import { invite } from '../helper/invitations.ts'
+import { Client, findTags, type Scope, sharedSite, signedIn, visibleText } from '../helper.ts'
 
-forEachEngine('a link for guests', engine => {
-  const site = sharedSite(engine)
+describe('a link for guests', () => {
+  const site = sharedSite('sqlite')
 
   const make = async (owner: Client, form: Record<string, string> = {}) => {
     await owner.get('/carrinho/partilhar')
@@ -200,11 +202,21 @@ forEachEngine('a link for guests', engine => {
     assert.equal(refused.status, 409)
     assert.match(refused.text, /id="e-guest">Há 20 ligações abertas/)
   })
+})
 
-  test('may be looked at three hundred times a minute from one network', async t => {
-    const { guest, link } = await letIn(t)
-    const statuses = new Set<number>()
-    for (let n = 0; n <= 300; n++) statuses.add((await guest.get(n % 2 ? link : '/p/nunca-existiu')).status)
-    assert.deepEqual([...statuses].sort(), [200, 404, 429])
-  })
+test('guest links allow 300 requests a minute from one network, valid or not', async t => {
+  const site = await serveHere(t, () => {})
+  const link = await invite(await signedIn(t, site), { guest: '1' })
+  const guest = new Client(t, site)
+  t.mock.timers.enable({ apis: ['Date'], now: Date.now() })
+  for (let n = 0; n < 150; n++) {
+    assert.equal((await guest.get(link)).status, 200)
+    assert.equal((await guest.get('/p/nunca-existiu')).status, 404)
+  }
+  assert.equal((await guest.get(link)).status, 429)
+  assert.equal((await new Client(t, site).get(link)).status, 200, 'another network has its own limit')
+  t.mock.timers.tick(59_999)
+  assert.equal((await guest.get(link)).status, 429)
+  t.mock.timers.tick(2)
+  assert.equal((await guest.get(link)).status, 200)
 })

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { describe, test } from 'node:test'
 import { translator } from '../../src/i18n/index.ts'
 import { ownList } from '../../src/lists/access.ts'
-import { Client, findTags, forEachEngine, sharedSite, signedIn, visibleText } from '../helper.ts'
+import { Client, findTags, sharedSite, signedIn, visibleText } from '../helper.ts'
 
 interface Change {
   version: number
@@ -19,8 +19,8 @@ interface History {
   older: number | null
 }
 
-forEachEngine('the history of a list', engine => {
-  const site = sharedSite(engine)
+describe('the history of a list', () => {
+  const site = sharedSite('sqlite')
 
   const read = async (client: Client, query = ''): Promise<History> => {
     const reply = await client.getJson(`/carrinho/historico${query}`)

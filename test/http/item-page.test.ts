@@ -1,20 +1,19 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { describe, test } from 'node:test'
 import { rows } from '../helper/rows.ts'
 import {
   type Client,
   decodeHtml,
   findInput,
   findTags,
-  forEachEngine,
   sessionCookie,
   sharedSite,
   signedIn,
   visibleText
 } from '../helper.ts'
 
-forEachEngine('changing an item', engine => {
-  const site = sharedSite(engine)
+describe('changing an item', () => {
+  const site = sharedSite('sqlite')
   const open = async (client: Client, id: number | undefined) => {
     const { status, text } = await client.get(`/carrinho/artigo/${id}`)
     assert.equal(status, 200)

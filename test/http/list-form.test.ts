@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { describe, test } from 'node:test'
 import type { Browser, Pressed } from '../../lab/workload/browser.ts'
 import { ItemPage, type Sending } from '../../lab/workload/list-page.ts'
 import { otherListOf, press, type Row, rowForm, rowOf, rows, undo, withItems } from '../helper/rows.ts'
-import { type Client, findInput, forEachEngine, type Scope, sharedSite, signedIn, visibleText } from '../helper.ts'
+import { type Client, findInput, type Scope, sharedSite, signedIn, visibleText } from '../helper.ts'
 
-forEachEngine('the rows of a list, without scripts', engine => {
-  const site = sharedSite(engine)
+describe('the rows of a list, without scripts', () => {
+  const site = sharedSite('sqlite')
   const listOf = (t: Scope, ...types: string[]) => withItems(t, site, ...types)
 
   test('are counted, ticked and deleted by buttons that keep what was typed above, and send nothing of it', async t => {

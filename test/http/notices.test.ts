@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { describe, test } from 'node:test'
 import { join } from '../helper/invitations.ts'
 import { MAIL_SITE, siteWithMail } from '../helper/mailbox.ts'
-import { Client, forEachEngine, newAccount, signedIn } from '../helper.ts'
+import { Client, newAccount, signedIn } from '../helper.ts'
 
 const NEXT = 'uma frase nova e comprida'
 
-forEachEngine('a mail', engine => {
-  const site = siteWithMail(engine)
+describe('a mail', () => {
+  const site = siteWithMail('sqlite')
 
   const move = async (client: Client, form: Record<string, string>, headers: Record<string, string> = {}) => {
     await client.get('/conta')

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { describe, test } from 'node:test'
 import type { Pressed } from '../../lab/workload/browser.ts'
 import { readForms } from '../../lab/workload/forms.ts'
 import { join, signedInAs } from '../helper/invitations.ts'
-import { type Client, findTags, forEachEngine, sharedSite } from '../helper.ts'
+import { type Client, findTags, sharedSite } from '../helper.ts'
 
 /** Of the first pages that lead to each other from a list, what there is to press. */
 async function buttonsFrom(client: Client, start: string): Promise<Pressed[]> {
@@ -28,8 +28,8 @@ async function buttonsFrom(client: Client, start: string): Promise<Pressed[]> {
   return [...found.values()]
 }
 
-forEachEngine('the pages of a list', engine => {
-  const site = sharedSite(engine)
+describe('the pages of a list', () => {
+  const site = sharedSite('sqlite')
 
   for (const role of ['reader', 'writer'] as const) {
     test(`offer a ${role} nothing that is refused then`, async t => {

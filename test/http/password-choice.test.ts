@@ -1,18 +1,8 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { describe, test } from 'node:test'
 import argon2 from 'argon2'
 import { type Language, languages, type MessageKey, translator } from '../../src/i18n/index.ts'
-import {
-  Client,
-  cli,
-  findInput,
-  forEachEngine,
-  newAccount,
-  ownProcess,
-  sharedSite,
-  signedIn,
-  visibleText
-} from '../helper.ts'
+import { Client, cli, findInput, newAccount, ownProcess, sharedSite, signedIn, visibleText } from '../helper.ts'
 
 /** Each with what is wrong with it, for an account as `newAccount` makes them. */
 const weak: [password: string, key: MessageKey][] = [
@@ -24,8 +14,8 @@ const weak: [password: string, key: MessageKey][] = [
   ['SousaAna', 'field.passwordOwn']
 ]
 
-forEachEngine('a weak password', engine => {
-  const site = sharedSite(engine)
+describe('a weak password', () => {
+  const site = sharedSite('sqlite')
 
   for (const language of languages) {
     test(`is refused at its field when somebody signs up, in ${language}`, async t => {

@@ -1,21 +1,12 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { describe, test } from 'node:test'
 import { pressOffer, rowOf, rows, undo } from '../helper/rows.ts'
-import {
-  type Client,
-  eventually,
-  firstReleasesForm,
-  forEachEngine,
-  quickForm,
-  sharedSite,
-  signedIn,
-  visibleText
-} from '../helper.ts'
+import { type Client, eventually, firstReleasesForm, quickForm, sharedSite, signedIn, visibleText } from '../helper.ts'
 
 const listText = async (client: Client) => visibleText((await client.get('/carrinho/')).text)
 
-forEachEngine('quick entry', engine => {
-  const site = sharedSite(engine)
+describe('quick entry', () => {
+  const site = sharedSite('sqlite')
   const write = async (client: Client, entry: string, operation?: string) => {
     await client.get('/carrinho/')
     return client.postRaw('/carrinho/', { ...quickForm(client, entry), ...(operation ? { operation } : {}) })

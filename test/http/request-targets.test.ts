@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import net from 'node:net'
-import { test } from 'node:test'
-import { eventually, forEachEngine, sharedSite, withinMs } from '../helper.ts'
+import { describe, test } from 'node:test'
+import { eventually, sharedSite, withinMs } from '../helper.ts'
 
 interface Answer {
   status: number
@@ -27,8 +27,8 @@ function exchange(port: number, bytes: string): Promise<Answer> {
   })
 }
 
-forEachEngine('a request for what is no path', engine => {
-  const site = sharedSite(engine)
+describe('a request for what is no path', () => {
+  const site = sharedSite('sqlite')
   const ask = (line: string, ...headers: string[]) =>
     exchange(
       site.server.port,

@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import fc from 'fast-check'
 import { languages } from '../../src/i18n/index.ts'
 import { listAsText, type TextItem } from '../../src/lists/as-text.ts'
 import { MAX_QUANTITY, ONE, readUnit, unitFor } from '../../src/lists/quantity.ts'
@@ -8,6 +7,7 @@ import { readEntries } from '../../src/lists/quick-entry/entries.ts'
 import { betterSpelled, shopsKey } from '../../src/lists/shop-field.ts'
 import { hasControl, isVisible, withoutUnseen } from '../../src/text.ts'
 import { cases } from '../helper/fast.ts'
+import { fc } from '../helper/fast-check.ts'
 
 const item = (name: string, more: Partial<TextItem> = {}): TextItem => ({
   name,

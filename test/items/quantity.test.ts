@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import fc from 'fast-check'
 import { languages } from '../../src/i18n/index.ts'
 import {
   formatAmount,
@@ -13,6 +12,7 @@ import {
   wholeOf
 } from '../../src/lists/quantity.ts'
 import { cases } from '../helper/fast.ts'
+import { fc } from '../helper/fast-check.ts'
 
 const possible = fc.integer({ min: 1, max: MAX_QUANTITY * ONE })
 

@@ -3,6 +3,7 @@ import { test } from 'node:test'
 import { checkLedger, provesMuch } from '../../lab/checker/ledger.ts'
 import type { Line } from '../../lab/workload/history.ts'
 import { choose, LONGEST_LIST } from '../../lab/workload/shopping.ts'
+import { createRandom } from '../helper/seed.ts'
 
 let clock = 0
 const line = (what: Line['what'], outcome: Line['outcome'], more: Partial<Line> = {}): Line => {
@@ -108,7 +109,7 @@ test('a loss is reported even when another customer’s list is missing', () => 
 })
 
 test('customers keep at least half of what they add, however the dice fall, and a list stays short', () => {
-  const dice = [() => 0, () => 0.15, () => 0.2, () => 0.34, () => 0.9, Math.random]
+  const dice = [() => 0, () => 0.15, () => 0.2, () => 0.34, () => 0.9, createRandom('ledger')]
   for (const die of dice) {
     for (const actions of [10, 100, 180, 2_000]) {
       const account = { added: 0, removed: 0, ticked: 0 }

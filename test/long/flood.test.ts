@@ -2,16 +2,7 @@ import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import net from 'node:net'
 import { test } from 'node:test'
-import {
-  Client,
-  eventually,
-  forEachEngine,
-  freshDatabase,
-  type Reply,
-  request,
-  startServer,
-  type TestServer
-} from '../helper.ts'
+import { Client, eventually, forEachEngine, freshDatabase, request, startServer, type TestServer } from '../helper.ts'
 
 interface Line {
   status?: number
@@ -100,12 +91,12 @@ forEachEngine(
       const { env } = await freshDatabase(t, engine)
       const server = await startServer(t, env)
       const begin = performance.now()
-      const guess = async (): Promise<Reply> => {
-        const client = new Client(t, server)
-        await client.get('/login')
-        return client.post('/login', { email: `${Math.random()}@example.org`, password: 'not the one' })
-      }
-      const replies = await Promise.all(Array.from({ length: 300 }, guess))
+      // All forms are opened first, so that the logins arrive together and overflow the queue.
+      const clients = Array.from({ length: 300 }, () => new Client(t, server))
+      await Promise.all(clients.map(client => client.get('/login')))
+      const replies = await Promise.all(
+        clients.map((client, n) => client.post('/login', { email: `guess-${n}@example.org`, password: 'not the one' }))
+      )
       const busy = replies.filter(({ status }) => status === 503).length
       assert.ok(busy > 0, 'there was not too much to do')
       const lines = () => linesOf(server, '503 busy')

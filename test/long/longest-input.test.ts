@@ -1,288 +1,37 @@
 import assert from 'node:assert/strict'
-import { hash, randomUUID } from 'node:crypto'
-import type { IncomingMessage } from 'node:http'
 import { test } from 'node:test'
 import { GCProfiler, getHeapStatistics } from 'node:v8'
-import fc from 'fast-check'
-import type { FastifyInstance, RouteOptions } from 'fastify'
-import { type Path, type RequestDocument, readingOf } from '../helper/api-bodies.ts'
-import { serveHere } from '../helper/in-process.ts'
-import { invite } from '../helper/invitations.ts'
-import { newMailbox } from '../helper/mailbox.ts'
-import { startOpenIdProvider } from '../helper/openid.ts'
-import { Client, cases, formWith, type Reply, request, sessionCookie, signedIn, tokenFor } from '../helper.ts'
+import { forEachLongestInput } from '../helper/longest-inputs.ts'
 
-const MOST_MS = 50
-const MOST_MB = 50
-const TRIES = 10
-/** What hashing 10 MB takes a processor on which that is the limit; a slower one has longer by as much. */
-const HASH_MS = 7
-/** What a body and the headers of a request may have, with some room for the rest of them. */
-const BODY_BYTES = 62_000
-const HEADER_BYTES = 28_000
+const MAX_MB = 50
+/** Background work in the same process can add to a measurement, so the smallest of several counts. */
+const MAX_MEASUREMENTS = 10
 
-/** What patterns stumble over: ends that are not there, and what may be read in several ways. */
-const CHARACTERS = Array.from('  \t\n\nab1½.,:;@#"()[]~*-x×/>%=✓🗹\u0301\u0316\u200d\u200f\u00ad\ufeff\u3000')
-const run = fc.tuple(fc.constantFrom(...CHARACTERS), fc.constantFrom(1, 1, 2, 30, 1900, 100_000))
-/** Begins with one text, and then has these characters again and again, each so many times. */
-interface Input {
-  before: string
-  runs: [character: string, times: number][]
-}
-const inputs: fc.Arbitrary<Input> = fc.record({
-  before: fc.constantFrom('', 'a', '1 ', 'a @'),
-  runs: fc.array(run, { minLength: 1, maxLength: 3 })
-})
-const known: Input[] = [
-  {
-    before: 'a',
-    runs: [
-      [' ', 30],
-      ['✓', 1]
-    ]
-  },
-  { before: 'a', runs: [[' ', 100_000]] },
-  { before: 'a', runs: [['\u200f', 100_000]] },
-  { before: 'a', runs: [['\\"', 100_000]] },
-  {
-    before: 'a',
-    runs: [
-      ['\u0301', 7500],
-      ['\u0316', 7500]
-    ]
-  }
-]
-
-/** So many bytes of it once it is escaped, with a letter behind. */
-function fill({ before, runs }: Input, bytes: number, encode: (it: string) => string): string {
-  let room = bytes - Buffer.byteLength(encode(before)) - 1
-  let filled = before
-  while (room > 0) {
-    for (const [character, times] of runs) {
-      const size = Buffer.byteLength(encode(character))
-      const fitting = Math.max(0, Math.min(times, Math.floor(room / size)))
-      filled += character.repeat(fitting)
-      room -= fitting === times ? fitting * size : Number.POSITIVE_INFINITY
-    }
-  }
-  return encode(`${filled}b`)
-}
-
-/** Notes which names are asked for. */
-const watched = <T extends object>(it: T, names: Set<string>): T =>
-  new Proxy(it, {
-    get(of, name, self) {
-      if (typeof name === 'string') names.add(name)
-      return Reflect.get(of, name, self)
-    }
-  })
-
-/** A request with another one of these is none, or another. */
-const OF_THE_CONNECTION = new Set(['connection', 'content-length', 'transfer-encoding', 'expect', 'upgrade'])
-
-const escapeJson = (value: string) => JSON.stringify(value).slice(1, -1)
-const escapeForm = (value: string) => value.replace(/[%&+=]/g, encodeURIComponent)
-const milliseconds = () => {
-  const { user, system } = process.cpuUsage()
-  return (user + system) / 1000
-}
-
-/** What a request costs this process, which is its client too. All heap that it allocates counts, even if it is freed again. */
-async function costOf(send: () => Promise<unknown>): Promise<{ ms: number; mb: number }> {
+/** Returns the heap that this process, both client and server, allocates for a request, including what is freed again. */
+async function measureAllocatedMb(send: () => Promise<void>): Promise<number> {
   const collections = new GCProfiler()
   collections.start()
-  const [usedBefore, msBefore] = [getHeapStatistics().used_heap_size, milliseconds()]
+  const usedBefore = getHeapStatistics().used_heap_size
   await send()
-  const ms = milliseconds() - msBefore
   let bytes = getHeapStatistics().used_heap_size - usedBefore
   for (const { beforeGC, afterGC } of collections.stop().statistics) {
     bytes += beforeGC.heapStatistics.usedHeapSize - afterGC.heapStatistics.usedHeapSize
   }
-  return { ms, mb: bytes / 1e6 }
+  return bytes / 1e6
 }
 
-const put = (body: unknown, [name, ...rest]: Path, value: unknown): unknown => {
-  if (name === undefined) return value
-  if (typeof name === 'number') return [put(Array.isArray(body) ? body[0] : undefined, rest, value)]
-  const fields = (typeof body === 'object' ? body : {}) as Record<string, unknown>
-  return { ...fields, [name]: put(fields[name], rest, value) }
-}
-
-const ordinary = (name: string): string =>
-  name === 'scope'
-    ? 'read'
-    : /email/.test(name)
-      ? 'ana@example.org'
-      : /password/.test(name)
-        ? 'uma palavra-passe certa'
-        : '1'
-
-test('the longest input of the worst characters takes 50 ms of the processor and 50 MB, in whichever field, parameter or header', async t => {
-  const routes: RouteOptions[] = []
-  const headers = new Set<string>()
-  const asked = new Map<string, Set<string>>()
-  const askedBy = (key: string): Set<string> => {
-    const names = asked.get(key) ?? new Set()
-    asked.set(key, names)
-    return names
-  }
-  // With them all routes are there. A mail that could not be sent is tried again.
-  const [provider, mailbox] = [await startOpenIdProvider(t), await newMailbox()]
-  const watch = (app: FastifyInstance) => {
-    app.addHook('onRoute', route => void routes.push(route))
-    app.server.prependListener('request', (request: IncomingMessage) => {
-      Object.defineProperty(request, 'headers', { value: watched(request.headers, headers), writable: true })
-    })
-    app.addHook('preHandler', async request => {
-      const names = askedBy(`${request.method} ${request.routeOptions.url}`)
-      if (typeof request.query === 'object') request.query = watched(request.query as object, names)
-      if (typeof request.body === 'object' && request.body) request.body = watched(request.body, names)
-    })
-  }
-  const site = await serveHere(t, watch, { ...provider.env, ...mailbox.env })
-  const seed = Number(process.env.CARRINHO_TEST_SEED ?? 1)
+// `npm run bench -- inputs` measures the CPU time of the same requests.
+test('the longest worst-case input causes no server error and allocates at most 50 MB, in any field, parameter or header', async t => {
   const costly: string[] = []
-  let largest = { mb: 0, told: '' }
-  let number = 0
-  const bytes = Buffer.alloc(10_000_000, 'a')
-  const hashes = Array.from({ length: 10 }, () => {
-    const before = milliseconds()
-    hash('sha256', bytes)
-    return milliseconds() - before
+  let largest = { mb: 0, label: '' }
+  const places = await forEachLongestInput(t, async (label, prepare) => {
+    let mb = Number.POSITIVE_INFINITY
+    for (let count = 0; count < MAX_MEASUREMENTS && mb > MAX_MB; count++) {
+      mb = Math.min(mb, await measureAllocatedMb(await prepare()))
+    }
+    if (mb > MAX_MB) costly.push(`${Math.round(mb)} MB for ${label}`)
+    if (mb > largest.mb) largest = { mb, label }
   })
-  const most = MOST_MS * Math.max(1, Math.min(...hashes) / HASH_MS)
-  /** Sends each of the known worst and some others, and notes what cost too much each time. Beside other work once says little. */
-  const attack = async (what: string, prepare: (input: Input) => Promise<() => Promise<Reply>>) => {
-    number += 1
-    for (const input of [...known, ...fc.sample(inputs, { seed: seed + number, numRuns: cases(8) })]) {
-      const told = `${what}: ${JSON.stringify(input.runs)}`
-      let [ms, mb] = [Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY]
-      const isCostly = () => ms > most || mb > MOST_MB
-      for (let tries = 0; tries < TRIES && isCostly(); tries++) {
-        const send = await prepare(input)
-        const cost = await costOf(async () => {
-          const { status } = await send().catch(error => assert.fail(`${told}: ${error}`))
-          assert.ok(status < 500, `${told} answered ${status}`)
-        })
-        ms = Math.min(ms, cost.ms)
-        mb = Math.min(mb, cost.mb)
-      }
-      if (isCostly()) costly.push(`${Math.round(ms)} ms and ${Math.round(mb)} MB for ${told}`)
-      if (mb > largest.mb) largest = { mb, told }
-    }
-  }
-
-  let member = await signedIn(t, site)
-  await member.addItem()
-  const [item] = await member.items()
-  const visitor = new Client(t, site)
-  const params: Record<string, string> = { list: 'first', item: String(item?.id), version: '1' }
-  const guestLink = await invite(member, { guest: '1', role: 'writer' })
-  const pathOf = (url: string) =>
-    url.replace('/p/:token', guestLink).replace(/:(\w+)/g, (_, name) => params[name] ?? '0'.repeat(64))
-  const ofPeople = routes.filter(({ url }) => !/^\/(api\/|static|listas\/:list)/.test(url))
-
-  for (const { method, url, config } of ofPeople) {
-    const path = pathOf(url)
-    // A stream has no end, and nothing to fill in.
-    if (url === '/eventos') continue
-    if (method === 'GET') {
-      await visitor.get(path)
-      await member.get(path)
-      for (const [, name = ''] of url.matchAll(/:(\w+)/g)) {
-        await attack(`GET ${url} :${name}`, async input => {
-          const value = fill(input, HEADER_BYTES, encodeURIComponent)
-          return () => member.get(pathOf(url.replace(`:${name}`, value)))
-        })
-      }
-      for (const name of [...askedBy(`GET ${url}`), ...(url.endsWith('/callback') ? ['state', 'code', 'iss'] : [])]) {
-        await attack(`GET ${url}?${name}`, async input => {
-          const value = fill(input, HEADER_BYTES, encodeURIComponent)
-          return () => member.get(`${path}?${name}=${value}`)
-        })
-      }
-    }
-    if (method !== 'POST' || !config?.form) continue
-    const { fields, hidden, repeated = [] } = config.form
-    await visitor.get('/login')
-    const isOpen = !(await visitor.post(path)).headers.location?.startsWith('/login?next')
-    const names = new Set([
-      ...Object.values(fields).map(({ name }) => name),
-      ...hidden,
-      ...repeated,
-      ...askedBy(`POST ${url}`)
-    ])
-    for (const name of names) {
-      await attack(`POST ${url} ${name}`, async input => {
-        if (!isOpen && !member.cookies.has(sessionCookie)) member = await signedIn(t, site)
-        const sender = isOpen ? visitor : member
-        // The text of an import is a file, with limits of its own: test/formats/limits.test.ts.
-        if (config.holdsFile && name !== 'text') {
-          const { type, body } = formWith(
-            { csrf_token: sender.csrf() ?? '', text: 'sal', [name]: fill(input, BODY_BYTES, String) },
-            []
-          )
-          return () => sender.send('POST', path, { headers: { 'content-type': type }, body })
-        }
-        const others = [...names].filter(other => other !== name && other !== 'csrf_token')
-        const pairs = others.map(other => `${other}=${encodeURIComponent(ordinary(other))}`)
-        if (name !== 'csrf_token') pairs.push(`csrf_token=${encodeURIComponent(sender.csrf() ?? '')}`)
-        const body = [...pairs, `${name}=${fill(input, BODY_BYTES, escapeForm)}`].join('&')
-        const headers = { 'content-type': 'application/x-www-form-urlencoded' }
-        return () => sender.send('POST', path, { headers, body })
-      })
-    }
-  }
-
-  const authorization = `Bearer ${await tokenFor(site, member.account.email, 'write')}`
-  const document = (await (await fetch(`${site.url}/api/v1/openapi.json`)).json()) as RequestDocument
-  const { sample, places } = readingOf(document)
-  for (const [template, methods] of Object.entries(document.paths)) {
-    const path = template.replace(/\{(\w+)\}/g, (_, name) => params[name] ?? '0'.repeat(64))
-    for (const [method, { parameters = [], requestBody }] of Object.entries(methods)) {
-      const send = (query: string, body?: string) => () =>
-        request(`${site.url}${path}${query}`, {
-          method: method.toUpperCase(),
-          headers: {
-            authorization,
-            'if-match': '*',
-            'idempotency-key': randomUUID(),
-            ...(body !== undefined && { 'content-type': 'application/json' })
-          },
-          ...(body !== undefined && { body })
-        })
-      for (const { name } of parameters.filter(it => it.in === 'query')) {
-        await attack(`${method} ${template}?${name}`, async input =>
-          send(`?${name}=${fill(input, HEADER_BYTES, encodeURIComponent)}`)
-        )
-      }
-      const schema = requestBody?.content['application/json']?.schema
-      if (!schema) continue
-      const body = sample(schema)
-      for (const place of places(schema)) {
-        await attack(`${method} ${template} /${place.join('/')}`, async input => {
-          const value = JSON.parse(`"${fill(input, BODY_BYTES, escapeJson)}"`)
-          return send('', JSON.stringify(put(body, place, value)))
-        })
-      }
-    }
-  }
-
-  for (const name of headers) {
-    if (OF_THE_CONNECTION.has(name)) continue
-    for (const path of ['/carrinho/', '/login', '/api/v1/lists']) {
-      await attack(`${name} of GET ${path}`, async input => {
-        // What a header may hold, a byte a character.
-        const sent = fill(input, HEADER_BYTES, String).replace(/[^ -~]/g, '\u00a0')
-        // `Forwarded` is read only where there is none of the other kind.
-        const others = {
-          ...(name === 'forwarded' && { 'x-forwarded-for': '' }),
-          ...(name !== 'authorization' && { authorization })
-        }
-        return () => member.get(path, { ...others, [name]: sent })
-      })
-    }
-  }
-  t.diagnostic(`${number} places; the most memory: ${Math.round(largest.mb)} MB for ${largest.told}`)
-  assert.deepEqual(costly, [], `CARRINHO_TEST_SEED=${seed}`)
+  t.diagnostic(`${places} places; the most memory: ${Math.round(largest.mb)} MB for ${largest.label}`)
+  assert.deepEqual(costly, [])
 })

@@ -11,16 +11,13 @@ import {
   sharedSite,
   signedIn,
   startServer,
-  tcpProxy,
-  wait
+  tcpProxy
 } from '../helper.ts'
 
 const HEADERS_MS = Number(patiently(600))
 const REQUEST_MS = Number(patiently(1500))
-const READ_MS = Number(patiently(2000))
+const READ_MS = Number(patiently(1200))
 const toSend = { CLIENT_HEADERS_MS: String(HEADERS_MS), CLIENT_REQUEST_MS: String(REQUEST_MS) }
-/** Longer than each of them. */
-const LONG_MS = READ_MS + 1000
 
 interface RawClient {
   socket: net.Socket
@@ -50,6 +47,20 @@ function trickle({ socket, ended }: RawClient, text: string): void {
   void ended.then(() => clearInterval(timer))
 }
 
+/** Sends a body so slowly that the server ends the request after REQUEST_MS, the longest of its client timeouts. */
+function sendSlowBody(t: Scope, port: number): RawClient {
+  const client = connect(t, port)
+  client.socket.write('POST /login HTTP/1.1\r\nhost: x\r\ncontent-length: 60000\r\n')
+  client.socket.write('content-type: application/x-www-form-urlencoded\r\n\r\n')
+  trickle(client, 'a')
+  return client
+}
+
+/** Resolves when the server has timed out a new client, which proves that the timeouts of all older connections have passed. */
+async function outlastClientTimeouts(t: Scope, port: number): Promise<void> {
+  assert.ok((await sendSlowBody(t, port).ended) >= REQUEST_MS)
+}
+
 forEachEngine(
   'a slow client',
   engine => {
@@ -67,10 +78,7 @@ forEachEngine(
     })
 
     test('has a limit for all of its request', async t => {
-      const client = slow(t)
-      client.socket.write('POST /login HTTP/1.1\r\nhost: x\r\ncontent-length: 60000\r\n')
-      client.socket.write('content-type: application/x-www-form-urlencoded\r\n\r\n')
-      trickle(client, 'a')
+      const client = sendSlowBody(t, site.server.port)
       assert.ok((await client.ended) >= REQUEST_MS)
       assert.match(client.heard(), /HTTP\/1\.1 408 /)
     })
@@ -95,7 +103,8 @@ forEachEngine(
       const client = slow(t)
       const get = 'GET /health/live HTTP/1.1\r\nhost: x\r\n\r\n'
       client.socket.write(get)
-      await wait(LONG_MS)
+      await eventually(() => assert.match(client.heard(), /^HTTP\/1\.1 200 /))
+      await outlastClientTimeouts(t, site.server.port)
       client.socket.write(get)
       await eventually(() => assert.equal(client.heard().match(/HTTP\/1\.1 200 /g)?.length, 2))
     })
@@ -132,7 +141,7 @@ forEachEngine(
         const client = await signedIn(t, server)
         proxy.freeze()
         const answer = client.get('/carrinho/')
-        await wait(LONG_MS)
+        await outlastClientTimeouts(t, server.port)
         await proxy.restore()
         assert.equal((await answer).status, 200)
       }

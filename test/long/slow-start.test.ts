@@ -1,8 +1,18 @@
+import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { serveHere } from '../helper/in-process.ts'
+import { request } from '../helper.ts'
 
-test('a server that takes long to start serves then', async t => {
-  // Fastify gives up after 10 s, unless told otherwise.
-  await serveHere(t, app => void app.register(async () => void (await sleep(11_000))))
+const HOUR_MS = 3_600_000
+
+test('a server starts even if a plugin takes longer than the 10 s that Fastify allows by default', async t => {
+  const { url } = await serveHere(t, app => {
+    // Fastify starts a plugin's timer before it calls the plugin, so an earlier plugin installs the fake clock.
+    app.register(async () => t.mock.timers.enable({ apis: ['setTimeout'] }))
+    app.register(async () => {
+      t.mock.timers.tick(HOUR_MS)
+      t.mock.timers.reset()
+    })
+  })
+  assert.equal((await request(`${url}/health/ready`)).status, 200)
 })

@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict'
-import { randomInt } from 'node:crypto'
 import { before, describe, test } from 'node:test'
 import { hashLanes } from '../../src/config/config.ts'
 import { translator } from '../../src/i18n/index.ts'
+import { createRandom } from '../helper/seed.ts'
 import {
+  type Account,
   Client,
-  engines,
+  eventually,
   forEachEngine,
   freshDatabase,
   newAccount,
@@ -20,6 +21,8 @@ import {
 
 const FREE = 5
 const t = translator('pt')
+const random = createRandom('throttle')
+const randomIndex = (length: number) => Math.floor(random() * length)
 
 /** What tells one refusal from another, but for how long to wait: all that a guesser learns. */
 function likeness({ status, text, headers }: Reply, email: string): string {
@@ -63,7 +66,7 @@ forEachEngine('guesses that come together', engine => {
         assert.equal((await first?.tryLogin({ ...account, password: 'an earlier guess' }))?.status, 401)
       }
       const guessers = await strangers(scope, 30)
-      const right = randomInt(guessers.length)
+      const right = randomIndex(guessers.length)
       const replies = await Promise.all(
         guessers.map((client, at) =>
           client.post('/login', {
@@ -103,7 +106,7 @@ forEachEngine('guesses that come together', engine => {
           return thief
         })
       )
-      const right = randomInt(thieves.length)
+      const right = randomIndex(thieves.length)
       const next = `outra frase ${round} bem comprida`
       const replies = await Promise.all(
         thieves.map((thief, at) => {
@@ -234,7 +237,7 @@ forEachEngine('the login throttle', engine => {
     const fail = async (id: string, count: number) => {
       for (let at = 0; at < count; at++) assert.equal(await guess(id.replace('N', (at + 1).toString(16))), 401)
     }
-    const net = randomInt(0x1000, 0xffff).toString(16)
+    const net = '5eed'
     await fail(`2001:db8:${net}:1::N`, LIMIT)
     assert.equal(await guess(`2001:db8:${net}:1:aaaa::1`), 429)
     assert.equal(await guess(`2001:db8:${net}:2::1`), 401)
@@ -339,34 +342,59 @@ forEachEngine('signing up', engine => {
   })
 })
 
-describe('a crowd that signs up', { skip: engines.find(({ engine }) => engine === 'sqlite')?.skip ?? false }, () => {
-  test('keeps nobody from logging in', async scope => {
+describe('a crowd that signs up', () => {
+  /** More than the 200 that may wait for the password hasher. */
+  const CROWD = 210
+  /** How long a request may wait for the hasher before it gets 503. */
+  const QUEUE_TIMEOUT_MS = 6000
+
+  test('does not make logins wait behind its queue', async scope => {
     const database = await freshDatabase(scope, 'sqlite')
     const server = await startServer(scope, database.env)
     const people = await Promise.all(Array.from({ length: 6 }, () => signedIn(scope, server)))
+    const statuses = new Set<number>()
     let isOver = false
-    const counts = new Map<number, number>()
-    const crowd = Array.from({ length: 210 }, async () => {
+    let sent = 0
+    let signedUp = 0
+    const crowd = Array.from({ length: CROWD }, async () => {
       while (!isOver) {
         const client = new Client(scope, server)
         await client.get('/signup')
+        sent++
         const { status } = await client.post('/signup', { ...newAccount() })
-        counts.set(status, (counts.get(status) ?? 0) + 1)
+        statuses.add(status)
+        if (status === 303) signedUp++
       }
     })
-    const logIns = people.map(async ({ account }) => {
-      for (let time = 0; time < 4; time++) await new Client(scope, server).login(account)
-    })
+
+    /** Returns the number of sign-ups that finished while the login waited. A slow machine may time it out: then it is retried. */
+    const logIn = async ({ email, password }: Account): Promise<number> => {
+      const client = new Client(scope, server)
+      for (let attempt = 1; attempt <= 10; attempt++) {
+        await client.get('/login')
+        const [signedUpBefore, startedAt] = [signedUp, performance.now()]
+        const { status } = await client.post('/login', { email, password })
+        const overtaken = signedUp - signedUpBefore
+        assert.ok(overtaken < CROWD / 2, `a login waited for ${overtaken} sign-ups`)
+        if (status === 303) return overtaken
+        assert.equal(status, 503)
+        assert.ok(performance.now() - startedAt >= QUEUE_TIMEOUT_MS, 'a login was rejected because the queue was full')
+      }
+      assert.fail('a login never got its turn')
+    }
     try {
-      await Promise.all(logIns)
+      await eventually(() => assert.ok(sent >= CROWD && signedUp > 0, 'the crowd is signing up'))
+      for (let round = 0; round < 4; round++) {
+        const overtaken = await Promise.all(people.map(({ account }) => logIn(account)))
+        scope.diagnostic(`sign-ups that finished during each login: ${overtaken}`)
+      }
     } finally {
       isOver = true
+      await Promise.all(crowd)
     }
-    await Promise.all(crowd)
-    assert.ok((counts.get(303) ?? 0) > 0, 'and signing up goes on')
-    assert.ok(
-      [...counts.keys()].every(status => [303, 503].includes(status)),
-      JSON.stringify([...counts])
+    assert.deepEqual(
+      [...statuses].filter(status => status !== 503),
+      [303]
     )
   })
 })

@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
 import { languages } from '../../../src/i18n/index.ts'
 import { asEntry, listAsText } from '../../../src/lists/as-text.ts'
 import { amountForLine, formatAmount, MAX_QUANTITY, MAX_UNIT, ONE } from '../../../src/lists/quantity.ts'
@@ -8,6 +7,7 @@ import { readEntries } from '../../../src/lists/quick-entry/entries.ts'
 import { joinShops } from '../../../src/lists/shop-field.ts'
 import { isVisible, lengthOf, MAX_TEXT, withoutUnseen } from '../../../src/text.ts'
 import { cases } from '../../helper/fast.ts'
+import { fc } from '../../helper/fast-check.ts'
 import { readAll, see } from './reading.ts'
 
 const piece = fc.constantFrom(

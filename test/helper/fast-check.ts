@@ -1,0 +1,9 @@
+// Tests import fast-check from here, so that every property uses the run's seed. The linter enforces it.
+
+// biome-ignore lint/style/noRestrictedImports: the one place that configures it
+import fc from 'fast-check'
+import { seed } from './seed.ts'
+
+fc.configureGlobal({ seed })
+
+export { fc }
