@@ -1,0 +1,54 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { createConnection, type RowDataPacket } from 'mysql2/promise'
+import { startGalera } from '../helper/galera.ts'
+import { Client, defer, eventually, freshDatabase, signedIn, skipUnlessInCi, startServer } from '../helper.ts'
+
+/** The read waits until the test lets the node catch up, so no timeout may end it. */
+const patient = { DB_STATEMENT_MS: '60000', DB_REQUEST_MS: '60000' }
+
+test('a read on a lagging Galera node waits for the write that another node acknowledged', async t => {
+  const nodes = await startGalera(t)
+  const missing = skipUnlessInCi(nodes ? undefined : 'this MariaDB has no Galera')
+  if (!nodes) return t.skip(missing)
+  const database = await freshDatabase(t, 'mariadb', { server: nodes[0] })
+  const onSecondNode = { ...database.envThrough(Number(new URL(nodes[1]).port)), ...patient }
+  const [first, causal, nonCausal] = await Promise.all([
+    startServer(t, database.env),
+    startServer(t, onSecondNode),
+    startServer(t, { ...onSecondNode, CAUSAL_READS: 'off' })
+  ])
+  const writer = await signedIn(t, first)
+  const readNames = async (server: { url: string }) => {
+    const reader = new Client(t, server)
+    for (const [name, value] of writer.cookies) reader.cookies.set(name, value)
+    return (await reader.items()).map(({ tipo }) => tipo).sort()
+  }
+  assert.equal((await writer.addItem({ tipo: 'Leite' })).status, 303)
+  for (const server of [causal, nonCausal]) {
+    await eventually(async () => assert.deepEqual(await readNames(server), ['Leite']))
+  }
+
+  // While it holds this lock, the second node receives writes but does not apply them.
+  const admin = await createConnection(nodes[1])
+  defer(t, () => admin.end())
+  await admin.query('flush tables with read lock')
+  assert.equal((await writer.addItem({ tipo: 'Sal' })).status, 303)
+  assert.deepEqual(await readNames(nonCausal), ['Leite'], 'the node lags')
+
+  let hasReturned = false
+  const read = readNames(causal).finally(() => {
+    hasReturned = true
+  })
+  const unlock = async () => {
+    await eventually(async () => {
+      const [waiting] = await admin.query<RowDataPacket[]>(
+        `select id from information_schema.processlist where id <> connection_id() and info like '%sessions%' and time_ms > 100`
+      )
+      assert.ok(hasReturned || waiting.length > 0, 'the read has reached the node')
+    })
+    await admin.query('unlock tables')
+  }
+  const [names] = await Promise.all([read, unlock()])
+  assert.deepEqual(names, ['Leite', 'Sal'])
+})
