@@ -19,14 +19,18 @@ const commands = {
   }
 }
 
-const mariadbOptions = (url: URL) => [
+export const mariadbOptions = (url: URL) => [
   `--host=${url.hostname}`,
   `--port=${url.port}`,
   `--user=${url.username}`,
   '--default-character-set=utf8mb4'
 ]
 
-function runWithFiles(command: string[], env: NodeJS.ProcessEnv, files: { stdin?: string; stdout?: string }): void {
+export function runWithFiles(
+  command: string[],
+  env: NodeJS.ProcessEnv,
+  files: { stdin?: string; stdout?: string }
+): void {
   const stdin = files.stdin === undefined ? ('ignore' as const) : openSync(files.stdin, 'r')
   const stdout = files.stdout === undefined ? ('ignore' as const) : openSync(files.stdout, 'wx', 0o600)
   const [program = '', ...args] = command

@@ -13,9 +13,7 @@ import {
   forEachEngine,
   freshDatabase,
   patiently,
-  photo,
   type Reply,
-  request,
   restoredBackup,
   type Scope,
   signedIn,
@@ -29,82 +27,8 @@ import {
   wait,
   webBalancer
 } from '../helper.ts'
-
-interface Release {
-  commit: string
-  /** It has the API and `carrinho backup`, and can serve on today's schema. The first release has and can do none of these. */
-  hasApi: boolean
-}
-
-const releases: Release[] = [
-  { commit: '1ab4e49', hasApi: false },
-  { commit: '68212b8', hasApi: true },
-  { commit: '3134f10', hasApi: true }
-]
-
-/** `now` without the properties that `before` lacks, as later releases add some. */
-function known(before: unknown, now: unknown): unknown {
-  if (Array.isArray(before) && Array.isArray(now)) return now.map((each, index) => known(before[index], each))
-  if (before === null || typeof before !== 'object' || now === null || typeof now !== 'object') return now
-  return Object.fromEntries(Object.keys(before).map(key => [key, known(before[key as never], now[key as never])]))
-}
-
-/** All that its pages and the API show of an account. */
-async function everythingOf(client: Client, token: string | undefined) {
-  const list = await client.items()
-  if (token === undefined) return { list }
-  const read = async (path: string) => {
-    const reply = await callApi(client, token, 'GET', path)
-    assert.equal(reply.status, 200, `${path}: ${reply.text}`)
-    return reply
-  }
-  const readJson = async (path: string) => (await read(path)).json()
-  const { lists } = (await readJson('/lists')) as { lists: { id: string }[] }
-  const paths = lists.flatMap(({ id }) => ['items', 'changes?since=0', 'shops'].map(what => `/lists/${id}/${what}`))
-  const each = await Promise.all(['/account', '/shops', ...paths].map(readJson))
-  const picturePaths = JSON.stringify(each).match(/\/lists\/[^"]+\/pictures\/[^"]+/g) ?? []
-  const pictures = await Promise.all(picturePaths.map(async path => (await read(path)).body.toString('base64')))
-  return { list, lists, each, pictures }
-}
-
-const callApi = (
-  site: { url: string },
-  token: string,
-  method: string,
-  path: string,
-  body?: object | Buffer,
-  key: string = randomUUID()
-) =>
-  request(`${site.url}/api/v1${path}`, {
-    method,
-    headers: {
-      authorization: `Bearer ${token}`,
-      ...(method === 'GET' ? {} : { 'idempotency-key': key, 'if-match': '*' }),
-      ...(body ? { 'content-type': Buffer.isBuffer(body) ? 'image/jpeg' : 'application/json' } : {})
-    },
-    ...(body ? { body: Buffer.isBuffer(body) ? body : JSON.stringify(body) } : {})
-  })
-
-/** Lists, items and a picture, as a program makes them. */
-async function fillLists(site: { url: string }, token: string): Promise<void> {
-  const call = async (method: string, path: string, body?: object | Buffer) => {
-    const reply = await callApi(site, token, method, path, body)
-    assert.ok([200, 201].includes(reply.status), `${path}: ${reply.text}`)
-    return reply.json() as { id: string }
-  }
-  const { id } = await call('POST', '/lists', { name: 'Festa «de anos»' })
-  await call('POST', `/lists/${id}/items`, {
-    name: 'Velas',
-    quantity: 1.5,
-    unit: 'kg',
-    shop: 'Straße',
-    note: 'as\nazuis'
-  })
-  const { id: ticked } = await call('POST', `/lists/${id}/items`, { name: 'Bolo', shop: 'Padaria' })
-  await call('PATCH', `/lists/${id}/items/${ticked}`, { done: true })
-  await call('POST', `/lists/${id}/items/${ticked}/pictures`, await photo())
-  await call('PUT', '/shops', { shops: ['Padaria', 'Straße'] })
-}
+import { releases } from './releases.ts'
+import { addUnusualNames, callApi, everythingOf, fillLists, known } from './sample-data.ts'
 
 const THINK_MS = 50
 
@@ -191,9 +115,7 @@ for (const { commit, hasApi } of releases) {
         return { client, token: token ? token.trim() : undefined }
       }
       const [ana, rui, writer] = [await signUp(), await signUp(), await signUp()]
-      for (const tipo of ['🥖 baguete', 'Maçãs', '\\ "; \'--', 'מלפפון']) {
-        assert.equal((await ana.client.addItem({ tipo })).status, 303)
-      }
+      await addUnusualNames(ana.client)
       if (ana.token) await fillLists(site, ana.token)
       const key = randomUUID()
       const addSalt = async () =>
@@ -232,7 +154,7 @@ for (const { commit, hasApi } of releases) {
       }
       assert.equal((await ana.client.items()).filter(({ tipo }) => tipo === 'Ovos').length, 1)
 
-      // The way back, after a list was shared, which no earlier release knows of.
+      // The way back, after a list was shared, which releases before 1.0 do not support.
       await join(ana.client, rui.client)
       const back = await cli(['migrate'], env, '', old)
       assert.equal(back.code, hasApi ? 0 : 1, back.stderr)

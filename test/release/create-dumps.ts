@@ -1,0 +1,84 @@
+// `npm test -- test/release/create-dumps.ts` builds each release that has no stored dump from the git history, fills it through its
+// own pages and API, and dumps its database. Existing dumps are never rewritten.
+
+import assert from 'node:assert/strict'
+import { existsSync } from 'node:fs'
+import { readdir, readFile } from 'node:fs/promises'
+import { join, relative } from 'node:path'
+import { test } from 'node:test'
+import { invite, join as joinList } from '../helper/invitations.ts'
+import {
+  additionForm,
+  Client,
+  cli,
+  earlierRelease,
+  forEachEngine,
+  freshDatabase,
+  sessionSecret,
+  startServer,
+  tempFolder
+} from '../helper.ts'
+import { DUMP_TIME_MS, type DumpManifest, getManifestPath, setClock, writeDump } from './dump-files.ts'
+import { releases } from './releases.ts'
+import { addUnusualNames, callApi, everythingOf, fillLists } from './sample-data.ts'
+
+async function readFiles(folder: string): Promise<Record<string, string>> {
+  const entries = await readdir(folder, { recursive: true, withFileTypes: true })
+  const paths = entries.filter(entry => entry.isFile()).map(entry => join(entry.parentPath, entry.name))
+  return Object.fromEntries(
+    await Promise.all(paths.map(async path => [relative(folder, path), await readFile(path, 'base64')]))
+  )
+}
+
+for (const { commit, hasApi, hasSharing } of releases) {
+  forEachEngine(`the dump of ${commit}`, engine => {
+    test('is created', { skip: existsSync(getManifestPath(commit, engine)) && 'it exists' }, async t => {
+      const program = await earlierRelease(commit)
+      const database = await freshDatabase(t, engine, { migrate: false })
+      const filesDir = await tempFolder(t)
+      const env = { ...database.env, ...setClock(t, DUMP_TIME_MS), SESSION_SECRET: sessionSecret, FILES_DIR: filesDir }
+      const run = async (...args: string[]) => {
+        const { code, stdout, stderr } = await cli(args, env, '', program)
+        assert.equal(code, 0, stderr)
+        return stdout.trim()
+      }
+      await run('migrate')
+      const server = await startServer(t, env, { cli: program })
+      const signUp = async (name: string, email: string) => {
+        const client = new Client(t, server)
+        const account = await client.signup({ name, email, password: `palavra-passe de ${name}` })
+        return { client, account, token: hasApi ? await run('token', 'add', email, '--scope', 'write') : undefined }
+      }
+      const owner = await signUp('Ana Sousa', 'ana@example.org')
+      const partner = await signUp('Rui Simões', 'rui@example.org')
+
+      await addUnusualNames(owner.client)
+      assert.equal((await partner.client.addItem({ tipo: 'Café' })).status, 303)
+      await owner.client.get('/carrinho/')
+      const sentForm = additionForm(owner.client, { tipo: 'Ovos' })
+      assert.equal((await owner.client.postRaw('/carrinho/', sentForm)).status, 303)
+      const extras: Pick<DumpManifest, 'sentRequest' | 'links'> = {}
+      if (owner.token) {
+        await fillLists(server, owner.token)
+        const [path, body, key] = ['/lists/first/items', { name: 'Sal' }, 'sent-before-the-dump']
+        const response = await callApi(server, owner.token, 'POST', path, body, key)
+        assert.equal(response.status, 201)
+        extras.sentRequest = { path, body, key, response: response.json() }
+      }
+      if (hasSharing) {
+        await joinList(owner.client, partner.client)
+        extras.links = { invitation: await invite(owner.client), guest: await invite(owner.client, { guest: '1' }) }
+      }
+
+      const describeUser = async ({ client, account, token }: typeof owner) => ({
+        account,
+        token,
+        responses: await everythingOf(client, token),
+        cookies: Object.fromEntries(client.cookies)
+      })
+      const users: DumpManifest['users'] = [await describeUser(owner), await describeUser(partner)]
+      assert.equal(await server.stop(), 0)
+      await writeDump(t, commit, database, { users, sentForm, ...extras, files: await readFiles(filesDir) })
+    })
+  })
+}

@@ -1,0 +1,85 @@
+import assert from 'node:assert/strict'
+import { spawnSync } from 'node:child_process'
+import { cp, readFile, symlink, writeFile } from 'node:fs/promises'
+import { basename, join } from 'node:path'
+import { describe, test } from 'node:test'
+import { cliFile, root, type Scope, skipUnlessInCi, tempFolder } from '../helper.ts'
+import { assertInstallsFrom, assertServes, findOwnWarnings, npm } from './npm.ts'
+
+/** What somebody who cloned the repository has. */
+async function clone(t: Scope): Promise<string> {
+  const folder = await tempFolder(t)
+  const notThere = new Set(['.git', 'node_modules', 'dist', 'data'].map(name => join(root, name)))
+  await cp(root, folder, { recursive: true, filter: source => !notThere.has(source.replace(/\/$/, '')) })
+  return folder
+}
+
+// A plain `npm install` is the first stage of every CI run, and test/cluster/npm-start.test.ts starts its result.
+describe('a clone', { concurrency: 2 }, () => {
+  for (const { how, args, env } of [
+    { how: 'NODE_ENV=production npm install', args: ['install'], env: { NODE_ENV: 'production' } },
+    { how: 'npm ci --omit=dev', args: ['ci', '--omit=dev'], env: { NODE_ENV: undefined } },
+    {
+      how: 'npm install --omit=dev --ignore-scripts',
+      args: ['install', '--omit=dev', '--ignore-scripts'],
+      env: { NODE_ENV: 'production' }
+    }
+  ]) {
+    test(`serves after ${how}, without warnings about this package`, async t => {
+      const folder = await clone(t)
+      const { stdout, stderr } = await npm(folder, args, env)
+      assert.deepEqual(findOwnWarnings(`${stdout}\n${stderr}`), [])
+      await assertServes(t, folder, env)
+    })
+  }
+})
+
+const skipWithout = (program: string) =>
+  skipUnlessInCi(spawnSync(program, ['--help']).error && `not on this machine: ${program}`) ?? false
+
+test('npm warnings count if this package causes them, and not if they are about others', async t => {
+  const folder = await tempFolder(t)
+  await writeFile(join(folder, 'package.json'), JSON.stringify({ name: 'too-new', engines: { node: '>=999' } }))
+  const { stderr } = await npm(folder, ['install'], {})
+  assert.match(findOwnWarnings(stderr).join('\n'), /Unsupported engine/)
+  const foreign = 'npm warn deprecated glob@7.2.3: no longer supported\nnpm warn Unknown user config "always-auth".'
+  assert.deepEqual(findOwnWarnings(foreign), [])
+})
+
+test('the package installs from the URL of a git repository, and serves', { skip: skipWithout('git') }, async t => {
+  const folder = await clone(t)
+  const author = ['-c', 'user.name=Ana', '-c', 'user.email=ana@example.org']
+  for (const args of [
+    ['init', '--quiet'],
+    ['add', '.'],
+    [...author, 'commit', '--quiet', '--message', 'All of it']
+  ]) {
+    const { status, stderr } = spawnSync('git', args, { cwd: folder, encoding: 'utf8' })
+    assert.equal(status, 0, stderr)
+  }
+  await assertInstallsFrom(t, `git+file://${folder}`)
+})
+
+test('carrinho starts with BusyBox alone, and where Linux cuts its first line off after 127 bytes', {
+  skip: skipWithout('busybox')
+}, async t => {
+  const folder = await tempFolder(t)
+  spawnSync('busybox', ['--install', '-s', folder])
+  await symlink(process.execPath, join(folder, 'node'))
+  const firstLine = (await readFile(cliFile, 'utf8')).slice(0, 127).split('\n', 1)[0] ?? ''
+  const [, interpreter = '', option] = /^#!(\S+)(?: (.*))?$/.exec(firstLine) ?? []
+  const args = [...(option ? [option] : []), cliFile, '--help']
+  const program = join(folder, basename(interpreter))
+  const { status, stdout, stderr } = spawnSync(program, args, { env: { PATH: folder }, encoding: 'utf8' })
+  assert.equal(status, 0, stderr)
+  assert.match(stdout, /serve/)
+})
+
+test('packages that run a script at their installation are named, and no others', async () => {
+  const { allowScripts } = JSON.parse(await readFile(join(root, 'package.json'), 'utf8'))
+  const { packages } = JSON.parse(await readFile(join(root, 'package-lock.json'), 'utf8'))
+  const scripted = Object.entries(packages as Record<string, { hasInstallScript?: boolean }>)
+    .filter(([path, { hasInstallScript }]) => path !== '' && hasInstallScript)
+    .map(([path]) => path.slice(path.lastIndexOf('node_modules/') + 'node_modules/'.length))
+  assert.deepEqual(allowScripts, Object.fromEntries(scripted.sort().map(name => [name, true])))
+})
