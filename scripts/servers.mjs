@@ -378,6 +378,17 @@ function openFolder(prefix) {
   return folder
 }
 
+const given = name => process.env[variables[name]]
+
+/**
+ * Installs the wanted servers that this machine lacks, where apt-get can.
+ * @param {string[]} wanted
+ */
+export function installMissing(wanted) {
+  const names = installable(wanted.filter(name => !given(name) && !find[name]()))
+  if (names.length > 0) install(names)
+}
+
 /**
  * Starts what is wanted, at once. A server whose CARRINHO_TEST_… variable is already set is taken as it is.
  * `installs: false`: only what is on this machine, so that nothing is fetched either.
@@ -391,10 +402,7 @@ export async function startServers({ wanted = all, inMemory = false, installs = 
   const missing = []
   const base = openFolder(join(tmpdir(), 'carrinho-test-'))
   const memory = inMemory ? folderInMemory() : undefined
-  const given = name => process.env[variables[name]]
-  const absent = wanted.filter(name => !given(name) && !find[name]())
-  const names = installs ? installable(absent) : []
-  if (names.length > 0) install(names)
+  if (installs) installMissing(wanted)
   await Promise.all(
     wanted.map(async name => {
       if (given(name)) {

@@ -6,13 +6,14 @@
 //   npm test -- test/http/items.test.ts   these files (or folders) whole
 //   npm test -- --test-name-pattern=sign  options of node's test runner
 //   npm test -- --servers                 only the servers, until Ctrl-C, for running single tests by hand
+//   npm test -- --install                 only install the missing servers
 
 import { spawn, spawnSync } from 'node:child_process'
 import { mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { availableParallelism, constants, tmpdir } from 'node:os'
 import { dirname, join, relative } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
-import { all, startServers } from './servers.mjs'
+import { all, installMissing, startServers } from './servers.mjs'
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)))
 const given = process.argv.slice(2)
@@ -24,7 +25,7 @@ const isOnlyServers = options.includes('--servers')
 /** What is asked for by its name runs whole, as everything does with --all. */
 const isQuick = isFast || !(isAll || isOnlyServers || paths.length > 0)
 /** Folders that only `test:all` runs; what takes long goes into one of them. */
-const SLOW = ['test/browser', 'test/cluster', 'test/long']
+const SLOW = ['test/browser', 'test/cluster', 'test/long', 'test/release']
 /** But this, so that the pages are seen in a browser each time. */
 const FIRST_PAGES = 'test/browser/first-visit.test.ts'
 const QUICK_SERVERS = ['mariadb', 'postgres', 'haproxy', 'chromium']
@@ -33,10 +34,14 @@ const mustHaveAll = isAll && Boolean(process.env.CI)
 /** What runs for a second or two is done before faster code of it would be. */
 const UNHURRIED = ['--no-opt']
 
-const REPORTERS = ['spec', join(root, 'scripts/slowest-reporter.mjs')].flatMap(reporter => [
-  `--test-reporter=${reporter}`,
-  '--test-reporter-destination=stdout'
-])
+/** The file from which .ci/stages.sh takes the failures for its summary. */
+const failuresFile = process.env.CARRINHO_CI_FAILURES
+
+const REPORTERS = [
+  ['spec', 'stdout'],
+  [join(root, 'scripts/slowest-reporter.mjs'), 'stdout'],
+  ...(failuresFile ? [[join(root, 'scripts/failure-reporter.mjs'), failuresFile]] : [])
+].flatMap(([reporter, destination]) => [`--test-reporter=${reporter}`, `--test-reporter-destination=${destination}`])
 
 function testFiles(path) {
   if (!statSync(path).isDirectory()) return [path]
@@ -119,6 +124,10 @@ function reportMissing(missing) {
 }
 
 async function main() {
+  if (options.includes('--install')) {
+    installMissing(all)
+    return 0
+  }
   if (!isOnlyServers) {
     const built = spawnSync(process.execPath, [join(root, 'scripts/build.mjs')], { stdio: 'inherit' })
     if (built.status !== 0) return built.status ?? 1
