@@ -8,17 +8,21 @@ import type { Engine } from './engines.ts'
 import { visibleText } from './html.ts'
 import type { Reply } from './requests.ts'
 import type { Scope } from './scope.ts'
+import { createRandom } from './seed.ts'
 import { sharedSite } from './servers.ts'
 import { type Client, signedIn } from './visitors.ts'
 
 /** The size that a phone gives a picture, for where it matters: such a one takes ten times as long. */
 export const ofPhone = { width: 2400, height: 1800 }
 
+const random = createRandom('photo')
+const randomChannel = () => Math.floor(random() * 256)
+
 /** A picture as a phone takes it, but smaller: lying on its side, with where and when, and no other like it. */
 export async function photo({ width = 480, height = 360 } = {}): Promise<Buffer> {
   // Loaded here: it takes a tenth of a second, and few tests need it.
   const { default: sharp } = await import('sharp')
-  const [red, green, blue] = randomBytes(3) as unknown as [number, number, number]
+  const [red, green, blue] = [randomChannel(), randomChannel(), randomChannel()]
   const left = { create: { width: width / 2, height, channels: 3 as const, background: { r: red, g: green, b: blue } } }
   return sharp({ create: { width, height, channels: 3, background: '#fff' } })
     .composite([{ input: left, left: 0, top: 0 }])
