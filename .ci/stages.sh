@@ -25,7 +25,8 @@ stage() {
   shift
   printf '\n== %s\n' "$name"
   : >"$work/reasons"
-  CARRINHO_CI_FAILURES=$work/reasons "$@" 2>&1 | tee "$work/output"
+  # tee survives Ctrl-C, so that the command can still write while it stops its servers.
+  CARRINHO_CI_FAILURES=$work/reasons "$@" 2>&1 | tee -i "$work/output"
   status=${PIPESTATUS[0]}
   if [ "$status" -ne 0 ]; then
     result=FAILED
