@@ -23,6 +23,16 @@ forEachEngine('a shared list', engine => {
   }
   const historyOf = async (list: ListAccess) => (await one.history.page(one.db, list)).entries
 
+  test('rejects a write in the transaction if the writer was demoted or removed after the access check', async () => {
+    const list = await newList()
+    for (const role of ['reader', null] as const) {
+      const writer = await addWriter(list)
+      assert.equal((await sharing().setRole(one.db, list, writer.actorId, role)).status, 'done')
+      assert.equal((await two.carts.addItems(two.db, writer, [thing('Sal')])).status, 'noList')
+    }
+    assert.deepEqual(await names(list), [])
+  })
+
   test('is renamed, archived and made a template by its owner alone, also by way of undo', async () => {
     const list = await newList()
     const writer = await addWriter(list)
