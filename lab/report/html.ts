@@ -9,6 +9,7 @@ h1{font-size:1.5rem}h2{font-size:1.15rem;margin-top:2rem}
 table{border-collapse:collapse;width:100%}th,td{text-align:left;padding:.3rem .6rem;border-bottom:1px solid #ddd;vertical-align:top}
 td.n,th.n{text-align:right;font-variant-numeric:tabular-nums}
 .yes{color:#00603f;font-weight:600}.no{color:#b00020;font-weight:600}.slow{color:#8a5300;font-weight:600}.fine{color:#555}
+td.yes,td.no,td.slow{white-space:nowrap}
 svg{width:100%;height:auto;border:1px solid #ddd}`
 
 const cell = (value: string | number | null, isNumber = typeof value === 'number' || value === null) =>
