@@ -5,8 +5,10 @@ import { longValueCalls } from '../test/helper/long-field-values.ts'
 import { forEachLongestInput } from '../test/helper/longest-inputs.ts'
 import { figure, report } from './figures.ts'
 
-/** The most that one input may cost, in SHA-256 hashes of 10 MB: about 50 ms on a current CPU. */
-const MAX_HASHES = 7
+/** The most that a request may cost, in SHA-256 hashes of 10 MB: about 50 ms on a current CPU. */
+const MAX_REQUEST_HASHES = 7
+/** About a second. Parsers are called directly, past their forms' limits; a quadratic pattern takes several times this. */
+const MAX_VALUE_HASHES = 140
 /** The first run includes compilation, and others may include garbage collection. */
 const RUNS = 3
 const MAX_RUNS = 10
@@ -65,15 +67,15 @@ export async function measureInputs(): Promise<void> {
 
   const bytes = Buffer.alloc(10_000_000, 'a')
   const hashMs = await measureLeastCpuMs(() => hash('sha256', bytes))
-  for (const [what, { ms, label }] of [
-    ['field value', await findCostliestValue()],
-    ['request', await findCostliestRequest()]
+  for (const [what, { ms, label }, maxHashes] of [
+    ['field value', await findCostliestValue(), MAX_VALUE_HASHES],
+    ['request', await findCostliestRequest(), MAX_REQUEST_HASHES]
   ] as const) {
     report(
       `the costliest ${what}, to a SHA-256 hash of 10 MB`,
       `${figure(ms / hashMs)} (${figure(ms)} ms, ${label})`,
-      `at most ${MAX_HASHES}`,
-      ms <= MAX_HASHES * hashMs
+      `at most ${maxHashes}`,
+      ms <= maxHashes * hashMs
     )
   }
 }
