@@ -4,6 +4,7 @@ import type { AddressInfo } from 'node:net'
 import type { FastifyInstance } from 'fastify'
 import './light-hashes.mjs'
 import { freshDatabase, type TestDatabase } from './databases.ts'
+import type { Engine } from './engines.ts'
 import { eventually, withinMs } from './patience.ts'
 import { type Env, root, serverEnv } from './processes.ts'
 import { request } from './requests.ts'
@@ -54,13 +55,14 @@ export async function startHere(t: Scope, env: Env): Promise<TestServer> {
   }
 }
 
-/** One on an embedded database, for what only its own objects tell. `made` gets it before it has any route. */
+/** Starts an in-process server on a new database. `made` receives the Fastify instance before it has any route. */
 export async function serveHere(
   t: Scope,
   made: (app: FastifyInstance) => void,
-  env: Env = {}
+  env: Env = {},
+  engine: Engine = 'sqlite'
 ): Promise<{ url: string; database: TestDatabase }> {
-  const database = await freshDatabase(t, 'sqlite')
+  const database = await freshDatabase(t, engine)
   const tell = (message: unknown) => made((message as { fastify: FastifyInstance }).fastify)
   subscribe('fastify.initialization', tell)
   try {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
-import { before, describe, test } from 'node:test'
+import { before, test } from 'node:test'
 import type { FastifyInstance, RouteOptions } from 'fastify'
 import { type RequestDocument, readingOf } from '../helper/api-bodies.ts'
 import { serveHere } from '../helper/in-process.ts'
@@ -10,6 +10,7 @@ import {
   type Account,
   addedIn,
   Client,
+  forEachEngine,
   formWith,
   Program,
   photo,
@@ -19,6 +20,7 @@ import {
   sessionCookie,
   signedIn,
   suiteScope,
+  tempFolder,
   tokenFor
 } from '../helper.ts'
 
@@ -208,7 +210,7 @@ interface Shared {
   members: Map<Person, string>
 }
 
-describe('who may what', () => {
+forEachEngine('who may what', engine => {
   const scope = suiteScope()
   const registered: RouteOptions[] = []
   let site: Awaited<ReturnType<typeof serveHere>>
@@ -218,7 +220,7 @@ describe('who may what', () => {
     // Neither is asked anything: with them all routes are there.
     const [provider, mailbox] = [await startOpenIdProvider(scope), await newMailbox()]
     const note = (app: FastifyInstance) => app.addHook('onRoute', route => void registered.push(route))
-    site = await serveHere(scope, note, { ...provider.env, ...mailbox.env })
+    site = await serveHere(scope, note, { ...provider.env, ...mailbox.env, FILES_DIR: await tempFolder(scope) }, engine)
     document = (await request(`${site.url}/api/v1/openapi.json`)).json() as RequestDocument
   })
 
