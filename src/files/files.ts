@@ -117,7 +117,8 @@ export function openFiles(folder: FilesFolder | undefined, { changed, damaged }:
     /** @see Jobs.old @throws FilesError */
     old: (part: number, olderThanMs: number, limit: number) => inFolder('old', { part, olderThanMs, limit }, longMs),
     setAside: (hashes: string[], olderThanMs: number) => inFolder('setAside', { hashes, olderThanMs }, longMs),
-    takeAway: (hashes: string[], putBack: string[]) => inFolder('takeAway', { hashes, putBack }, longMs),
+    takeAway: (hashes: string[], putBack: string[], olderThanMs: number) =>
+      inFolder('takeAway', { hashes, putBack, olderThanMs }, longMs),
 
     /** Leaves a mark, and says whose it does not find. `isNew`: also where none was ever left. @throws FilesError */
     mark: (own: string, others: string[], isNew: boolean): Promise<string[]> =>

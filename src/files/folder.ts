@@ -64,9 +64,11 @@ function makeFolder(path: string): void {
   flushFolder(dirname(path))
 }
 
+const createDraftPath = (path: string): string => `${path}.${randomBytes(6).toString('hex')}${DRAFT}`
+
 /** Whole and on the disk, or not there: written beside, flushed, renamed, and the name flushed, too. */
 function writeWhole(path: string, content: Uint8Array): void {
-  const draft = `${path}.${randomBytes(6).toString('hex')}${DRAFT}`
+  const draft = createDraftPath(path)
   try {
     const descriptor = openSync(draft, 'wx', 0o600)
     try {
@@ -151,20 +153,34 @@ export function setAside(folder: string, hashes: readonly string[], olderThanMs:
     const stats = unlessMissing(() => statSync(path + ASIDE))
     if (!stats) return false
     if (moved && Date.now() - stats.mtimeMs < olderThanMs) {
-      renameSync(path + ASIDE, path)
+      unlessMissing(() => renameSync(path + ASIDE, path))
       return false
     }
     return true
   })
 }
 
-export function takeAway(folder: string, hashes: readonly string[], putBack: readonly string[]): void {
+/** The second half of a sweep: restores `putBack`, and deletes the files of `hashes` that are set aside and still old. */
+export function takeAway(
+  folder: string,
+  hashes: readonly string[],
+  putBack: readonly string[],
+  olderThanMs: number
+): void {
   for (const hash of putBack) {
     const path = pathOf(folder, hash)
     unlessMissing(() => renameSync(path + ASIDE, path))
   }
   for (const hash of hashes) {
-    rmSync(pathOf(folder, hash) + ASIDE, { force: true })
+    // Another server's sweep may have just set a new upload aside under the same name. Under a name of its own, the file that is
+    // checked is the one that is deleted.
+    const path = pathOf(folder, hash)
+    const claimed = createDraftPath(path)
+    unlessMissing(() => {
+      renameSync(path + ASIDE, claimed)
+      if (Date.now() - statSync(claimed).mtimeMs < olderThanMs) renameSync(claimed, path)
+      else rmSync(claimed)
+    })
   }
 }
 

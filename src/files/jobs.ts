@@ -24,8 +24,8 @@ interface Jobs {
   old: { ask: { folder: string; part: number; olderThanMs: number; limit: number }; answer: string[] }
   /** Renames the files that nobody touched for so long, and answers with their hashes. */
   setAside: { ask: { folder: string; hashes: string[]; olderThanMs: number }; answer: string[] }
-  /** Deletes the files `hashes` that were set aside, and restores `putBack`. */
-  takeAway: { ask: { folder: string; hashes: string[]; putBack: string[] }; answer: undefined }
+  /** Deletes the files `hashes` that were set aside and are still old, and restores `putBack`. */
+  takeAway: { ask: { folder: string; hashes: string[]; putBack: string[]; olderThanMs: number }; answer: undefined }
   /** Leaves this server's mark, tells which of the others' it does not find, and forgets those of long ago. */
   mark: { ask: { folder: string; own: string; others: string[]; isNew: boolean }; answer: string[] }
 }

@@ -10,7 +10,7 @@ const jobs: { [J in JobName]: (ask: Ask<J>) => Answer<J> | Promise<Answer<J>> } 
   read: ({ folder, hash, isShared }) => read(folder, hash, isShared),
   old: ({ folder, part, olderThanMs, limit }) => old(folder, part, olderThanMs, limit),
   setAside: ({ folder, hashes, olderThanMs }) => setAside(folder, hashes, olderThanMs),
-  takeAway: ({ folder, hashes, putBack }) => void takeAway(folder, hashes, putBack),
+  takeAway: ({ folder, hashes, putBack, olderThanMs }) => void takeAway(folder, hashes, putBack, olderThanMs),
   mark: ({ folder, own, others, isNew }) => mark(folder, own, others, isNew)
 }
 

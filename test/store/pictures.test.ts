@@ -103,6 +103,19 @@ forEachEngine('pictures and their files', engine => {
     }
   })
 
+  test('a sweep does not delete a new upload that another server’s sweep has just set aside', async () => {
+    const content = Buffer.from('uploaded again during two sweeps')
+    const [hash = ''] = await files[0].keep([content])
+    await makeOld()
+    assert.deepEqual(await files[0].setAside([hash], DAY_MS), [hash])
+    await files[1].keep([content])
+    // The first step of the other sweep, which has not yet seen that the file is new.
+    await rename(pathOf(hash), `${pathOf(hash)}.aside`)
+    await files[0].takeAway([hash], [], DAY_MS)
+    assert.ok(await files[1].read(hash), 'the upload was deleted')
+    assert.ok(await isWhole(hash))
+  })
+
   test('two devices add one each to an item that has room for one: the item has three', async () => {
     const { where, ids } = await listWith('pão')
     const id = ids[0] as number

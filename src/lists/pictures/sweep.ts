@@ -74,7 +74,8 @@ async function takeAway(store: Store, files: Files, options: SweepOptions): Prom
       const late = await namedOf(store, aside)
       await files.takeAway(
         aside.filter(hash => !late.has(hash)),
-        [...late]
+        [...late],
+        keepFilesMs
       )
       removed += aside.length - late.size
     }
