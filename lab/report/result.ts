@@ -16,7 +16,7 @@ export interface Claim {
   evidence: string
   /** Missing in results that release 1.0 stored. */
   kind?: ClaimKind
-  /** The same as `kind === 'guarantee'`, for programs that read result.json. */
+  /** Equals `kind === 'guarantee'`. Retained for backward compatibility of result.json. */
   isPromise: boolean
 }
 
