@@ -46,13 +46,16 @@ class OutboxState extends HTMLElement {
     const forget = (entries: readonly Entry[]): Button => ['list.js.forget', () => outbox.forget(entries)]
     if (old.length > 0) {
       const text = say('list.js.old', { count: old.length })
-      lines.push(withButtons(make('p', '', text), ['list.js.send', () => outbox.renew(old)], forget(old)))
+      const line = make('p', '', text)
+      line.dataset.keys = old.map(({ key }) => key).join(' ')
+      lines.push(withButtons(line, ['list.js.send', () => outbox.renew(old)], forget(old)))
     }
     for (const entry of outbox.waiting) {
       if (entry.refusal === undefined) continue
       const text = say('list.js.refused', { type: entry.name, reason: entry.refusal })
       const buttons: Button[] = entry.action === '' ? [['list.js.rewrite', () => rewrite(entry)]] : []
       const line = make('p', 'wrong', text)
+      line.dataset.keys = entry.key
       // The item's page shows both values, and asks which is to be.
       if (/^artigo\/\d+$/.test(entry.action)) {
         const href = `${entry.list}/${entry.action}?${new URLSearchParams(entry.fields)}`

@@ -1,0 +1,67 @@
+import { createRequest, type HttpResponse } from '../http.ts'
+import type { Network } from './network.ts'
+import type { Realm } from './realm.ts'
+
+/** The real stream sends a sign of life this often. */
+const INTERVAL_MS = 3_000
+export const CLOSED = 2
+
+/**
+ * Stands in for the stream `/eventos`, whose server side runs on real timers. It sends the same events, from the JSON form of
+ * that route, which it requests whenever `writeCount` has changed.
+ */
+export class EventStream extends EventTarget {
+  readyState = 0
+  private versions?: Map<number, number>
+  private seenWrites = -1
+  private readonly realm: Realm
+  private readonly network: Network
+  private readonly writeCount: () => number
+
+  constructor(realm: Realm, network: Network, writeCount: () => number) {
+    super()
+    this.realm = realm
+    this.network = network
+    this.writeCount = writeCount
+    void this.poll()
+  }
+
+  close(): void {
+    this.readyState = CLOSED
+  }
+
+  private async poll(): Promise<void> {
+    if (this.readyState === CLOSED) return
+    if (this.versions && this.network.mode === 'online' && this.seenWrites === this.writeCount())
+      return this.keepAlive()
+    this.seenWrites = this.writeCount()
+    const request = createRequest('/eventos', { headers: new Headers({ accept: 'application/json' }) })
+    const response = await this.network.fetch(request).catch(() => undefined)
+    if (this.readyState === CLOSED || !this.realm.isAlive) return
+    if (response?.ok && response.body.startsWith('{"lists"')) return this.emitChanges(response)
+    // A browser reconnects after a network error, but not after a response that is no stream.
+    if (response) this.close()
+    this.versions = undefined
+    this.dispatchEvent(new Event('error'))
+    this.realm.setTimeout(() => void this.poll(), INTERVAL_MS)
+  }
+
+  private emitChanges({ body }: HttpResponse): void {
+    const lists: { list: number; version: number }[] = JSON.parse(body).lists
+    const before = this.versions
+    this.versions = new Map(lists.map(({ list, version }) => [list, version]))
+    for (const { list, version } of lists) if (before?.get(list) !== version) this.emit('list', { list, version })
+    for (const list of before?.keys() ?? []) if (!this.versions.has(list)) this.emit('list', { list, version: null })
+    if (!before) this.emit('ready', 1)
+    this.keepAlive()
+  }
+
+  private keepAlive(): void {
+    this.emit('alive', 1)
+    this.realm.setTimeout(() => void this.poll(), INTERVAL_MS)
+  }
+
+  private emit(type: string, data: unknown): void {
+    if (this.readyState !== CLOSED) this.dispatchEvent(new MessageEvent(type, { data: JSON.stringify(data) }))
+  }
+}

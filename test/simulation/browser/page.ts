@@ -1,0 +1,138 @@
+import { type DOMWindow, JSDOM, VirtualConsole } from 'jsdom'
+import { createRequest, type HttpRequest, type HttpResponse, ORIGIN } from '../http.ts'
+import { CLOSED, EventStream } from './event-source.ts'
+import type { Network } from './network.ts'
+import { type Platform, Realm } from './realm.ts'
+import type { ServiceWorkerHost } from './worker.ts'
+
+export interface PageHost extends Platform {
+  readonly network: Network
+  /** Undefined on plain HTTP. */
+  readonly worker: ServiceWorkerHost | undefined
+  writeCount(): number
+  reportError(error: unknown): void
+}
+
+interface PageOptions {
+  url: string
+  html: string
+  /** The service worker handled the navigation. */
+  isControlled: boolean
+  isHidden(): boolean
+  navigate(request: HttpRequest): void
+  onKilled(): void
+}
+
+/** One loaded document, in jsdom, with its scripts. */
+export class Page {
+  readonly window: DOMWindow
+  readonly document: Document
+  readonly realm: Realm
+  readonly url: URL
+  /** When the page's script ran; undefined if it has not loaded. */
+  startedAt?: number
+  private isControlled: boolean
+  private readonly host: PageHost
+  private readonly modules = new Map<string, Promise<object>>()
+  private readonly workerContainer = new EventTarget()
+
+  constructor(host: PageHost, options: PageOptions) {
+    this.host = host
+    this.url = new URL(options.url)
+    this.isControlled = options.isControlled
+    const virtualConsole = new VirtualConsole()
+    virtualConsole.on('jsdomError', error => this.realm.isAlive && host.reportError(error))
+    this.window = new JSDOM(options.html, { url: options.url, virtualConsole }).window
+    this.document = this.window.document
+    this.realm = new Realm(host, request => this.fetch(request), options.onKilled)
+    this.addBrowserApis(options)
+    if (host.worker) this.addServiceWorkerApi(host.worker)
+    void this.runScript()
+  }
+
+  dispatch(type: string): void {
+    const target = type === 'visibilitychange' ? this.document : this.window
+    if (this.realm.isAlive) target.dispatchEvent(new this.window.Event(type))
+  }
+
+  claim(): void {
+    if (this.isControlled) return
+    this.isControlled = true
+    this.workerContainer.dispatchEvent(new Event('controllerchange'))
+  }
+
+  private fetch(request: HttpRequest): Promise<HttpResponse> {
+    const { worker, network } = this.host
+    return this.isControlled && worker ? worker.fetch(request) : network.fetch(request)
+  }
+
+  private async runScript(): Promise<void> {
+    const path = this.document.querySelector('script[type="module"]')?.getAttribute('src')
+    if (!path || !(await this.importScript(path).catch(() => undefined))) return
+    this.startedAt = this.host.clock.now
+    for (const type of ['load', 'pageshow']) this.dispatch(type)
+  }
+
+  private importScript(path: string): Promise<object> {
+    const load = async () => {
+      const response = await this.realm.guard(() => this.fetch(createRequest(path)))
+      if (!response.headers.get('content-type')?.includes('javascript')) throw new TypeError('Not a script')
+      try {
+        return this.realm.run(response.body, this.window)
+      } catch (error) {
+        this.host.reportError(error)
+        throw error
+      }
+    }
+    const module = this.modules.get(path) ?? load()
+    this.modules.set(path, module)
+    return module
+  }
+
+  /** Adds what jsdom lacks: navigation, visibility, scrolling and event streams. */
+  private addBrowserApis({ isControlled, isHidden, navigate }: PageOptions): void {
+    const { window, realm, host, url } = this
+    const go = (target: string, options: Partial<HttpRequest> = {}) => {
+      if (realm.isAlive) navigate(createRequest(new URL(target, url).href, options))
+    }
+    const readForm = (form: HTMLFormElement) => [...new window.FormData(form)] as [string, string][]
+    Object.defineProperty(window.document, 'hidden', { get: isHidden })
+    window.Element.prototype.scrollIntoView = () => {}
+    window.HTMLFormElement.prototype.submit = function (this: HTMLFormElement) {
+      go(this.getAttribute('action') ?? '', { method: 'POST', body: new URLSearchParams(readForm(this)) })
+    }
+    Object.assign(realm.globals.performance as object, {
+      getEntriesByType: (type: string) =>
+        type === 'navigation'
+          ? [{ workerStart: Number(isControlled) }]
+          : Array.from(this.modules.keys(), path => ({ name: ORIGIN + path }))
+    })
+    Object.assign(realm.globals, {
+      importScript: (path: string) => this.importScript(path),
+      addEventListener: window.addEventListener.bind(window),
+      scrollBy() {},
+      location: Object.assign(url, { assign: go, replace: go, reload: () => go(url.href) }),
+      history: {
+        replaceState(_state: unknown, _title: string, target?: string) {
+          if (target !== undefined) url.href = new URL(target, url).href
+        }
+      },
+      FormData: new Proxy(FormData, { construct: (_target, [form]) => (form ? readForm(form) : new FormData()) }),
+      EventSource: new Proxy(Object, {
+        construct: () => new EventStream(realm, host.network, () => host.writeCount()),
+        get: (_target, name) => (name === 'CLOSED' ? CLOSED : undefined)
+      })
+    })
+  }
+
+  private addServiceWorkerApi(worker: ServiceWorkerHost): void {
+    const active = { postMessage: (data: unknown) => this.realm.isAlive && worker.postMessage(data) }
+    const registration = { active, sync: { register: async () => worker.registerSync() } }
+    const serviceWorker = Object.defineProperties(this.workerContainer, {
+      register: { value: (url: string) => this.realm.guard(() => worker.register(url).then(() => registration)) },
+      ready: { get: () => (worker.isActive ? Promise.resolve(registration) : new Promise(() => {})) },
+      controller: { get: () => (this.isControlled ? active : null) }
+    })
+    Object.assign(this.realm.globals.navigator as object, { serviceWorker })
+  }
+}

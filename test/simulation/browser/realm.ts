@@ -1,0 +1,166 @@
+import { transformSync } from 'esbuild'
+import * as fake from 'fake-indexeddb'
+import type { Clock } from '../clock.ts'
+import { createRequest, type HttpRequest, HttpResponse } from '../http.ts'
+import type { Random } from '../random.ts'
+import type { Locks } from './locks.ts'
+import type { Storage } from './storage.ts'
+
+/** What the tabs and the worker of one device share. */
+export interface Platform {
+  readonly clock: Clock
+  readonly storage: Storage
+  /** Undefined on plain HTTP. */
+  readonly locks: Locks | undefined
+  readonly realms: Set<Realm>
+  random(): Random
+  isOnline(): boolean
+}
+
+type Script = (scope: object, module: { exports: object }) => void
+const compiledScripts = new Map<string, Script>()
+
+function compile(source: string): Script {
+  let script = compiledScripts.get(source)
+  if (!script) {
+    const { code } = transformSync(source.replace(/\bimport\(/g, 'importScript('), { format: 'cjs' })
+    script = new Function('scope', 'module', `with (scope) { (() => { 'use strict'; ${code} })() }`) as Script
+    compiledScripts.set(source, script)
+  }
+  return script
+}
+
+const indexedDbClasses = Object.fromEntries(Object.entries(fake).filter(([name]) => name.startsWith('IDB')))
+
+/**
+ * The global scope of one page or worker. The scripts that the server delivers run in it unchanged, and get the simulation's
+ * clock, network, storage and locks as their globals. A dead realm has no effect on anything.
+ */
+export class Realm {
+  isAlive = true
+  /** The random bytes that scripts drew, as hexadecimal. Each is an idempotency key. */
+  readonly drawnKeys: string[] = []
+  readonly globals: Record<string, unknown>
+  private readonly platform: Platform
+  private readonly onKilled: () => void
+  private readonly channels = new Set<EventTarget & { onmessage?: (event: Event) => void }>()
+  private operationsLeft = Number.POSITIVE_INFINITY
+
+  constructor(platform: Platform, fetch: (request: HttpRequest) => Promise<HttpResponse>, onKilled: () => void) {
+    this.platform = platform
+    this.onKilled = onKilled
+    platform.realms.add(this)
+    const { clock, storage, locks } = platform
+    const startedAt = clock.now
+    this.globals = {
+      ...indexedDbClasses,
+      URL,
+      URLSearchParams,
+      Blob,
+      FormData,
+      Headers,
+      AbortController,
+      DOMException,
+      Response: HttpResponse,
+      Request: new Proxy(Object, { construct: (_target, [url, options]) => createRequest(url, options) }),
+      BroadcastChannel: new Proxy(Object, { construct: () => this.openChannel() }),
+      Math: Object.create(Math, { random: { value: () => platform.random().next() } }),
+      crypto: { getRandomValues: (array: Uint8Array) => this.drawKey(array) },
+      performance: { now: () => clock.now - startedAt },
+      setTimeout: (callback: () => void, delayMs = 0) => this.setTimeout(callback, delayMs),
+      clearTimeout: (id?: number) => clock.cancel(id),
+      fetch: (input: HttpRequest | string, options: Partial<HttpRequest> & { signal?: AbortSignal } = {}) =>
+        this.guard(() => fetch(typeof input === 'string' ? createRequest(input, options) : input), options.signal),
+      indexedDB: storage.createIndexedDb(this.checkpoint),
+      navigator: {
+        get onLine() {
+          return platform.isOnline()
+        },
+        ...(locks && {
+          locks: {
+            request: (_name: string, { signal }: LockOptions, work: () => Promise<unknown>) =>
+              this.guard(() => locks.request(this, signal, work))
+          }
+        })
+      },
+      ...(locks && { caches: storage.createCacheStorage(this.checkpoint) })
+    }
+  }
+
+  /** Runs a script and returns its exports. Names that `globals` lacks are looked up in `fallback`. */
+  run(source: string, fallback: object = {}): object {
+    const scope: object = new Proxy(this.globals, {
+      has: (globals, name) => name in globals || name in fallback || name === 'globalThis',
+      get: (globals, name: string) => {
+        if (name === 'window' || name === 'globalThis') return scope
+        return name in globals ? globals[name] : Reflect.get(fallback, name)
+      }
+    })
+    const module = { exports: {} }
+    if (this.isAlive) compile(source)(scope, module)
+    return module.exports
+  }
+
+  setTimeout(callback: () => void, delayMs: number): number {
+    return this.platform.clock.schedule(delayMs, () => void (this.isAlive && callback()))
+  }
+
+  /** Starts an asynchronous operation, whose promise never settles if this realm dies first. */
+  guard<T>(operation: () => Promise<T>, signal?: AbortSignal): Promise<T> {
+    return new Promise((resolve, reject) => {
+      if (!this.checkpoint()) return
+      signal?.addEventListener('abort', () => reject(signal.reason))
+      operation().then(
+        result => this.isAlive && resolve(result),
+        error => this.isAlive && reject(error)
+      )
+    })
+  }
+
+  /** Kills this realm after it has begun so many more network and storage operations. */
+  killAfter(operations: number): void {
+    this.operationsLeft = operations
+    if (operations === 0) this.kill()
+  }
+
+  kill(): void {
+    if (!this.isAlive) return
+    this.isAlive = false
+    this.platform.realms.delete(this)
+    this.platform.locks?.releaseAll(this)
+    this.onKilled()
+  }
+
+  /** Cancels `killAfter`. */
+  spare(): void {
+    this.operationsLeft = Number.POSITIVE_INFINITY
+  }
+
+  private readonly checkpoint = (): boolean => {
+    if (--this.operationsLeft < 0) this.kill()
+    return this.isAlive
+  }
+
+  private drawKey(array: Uint8Array): Uint8Array {
+    const bytes = this.platform.random().bytes(array.length)
+    this.drawnKeys.push(bytes.toString('hex'))
+    array.set(bytes)
+    return array
+  }
+
+  private openChannel(): EventTarget {
+    const channel = Object.assign(new EventTarget(), {
+      close: () => this.channels.delete(channel),
+      postMessage: (data: unknown) => {
+        if (!this.isAlive) return
+        for (const realm of this.platform.realms) {
+          for (const other of realm.channels) {
+            if (other !== channel) realm.setTimeout(() => other.dispatchEvent(new MessageEvent('message', { data })), 1)
+          }
+        }
+      }
+    })
+    this.channels.add(channel)
+    return channel
+  }
+}

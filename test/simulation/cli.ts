@@ -1,0 +1,60 @@
+// `npm run simulate`: see docs/nothing-lost.md.
+
+import { appendFileSync } from 'node:fs'
+import { Command, InvalidArgumentError } from 'commander'
+import { shrink } from './shrink.ts'
+import { type Result, startSimulation } from './simulation.ts'
+import { createPlan, type Plan } from './steps.ts'
+
+function parseCount(text: string): number {
+  if (!/^\d{1,15}$/.test(text)) throw new InvalidArgumentError('Expected a whole number.')
+  return Number(text)
+}
+
+const options = new Command('npm run simulate --')
+  .option('--seed <number>', 'the first seed', parseCount, 1)
+  .option('--runs <count>', 'how many consecutive seeds to run', parseCount, 1)
+  .option('--minutes <count>', 'runs consecutive seeds for this long instead', parseCount)
+  .option('--steps <indexes>', 'replays only these steps, and prints them', text =>
+    text.split(',').filter(Boolean).map(parseCount)
+  )
+  .option('--verbose', 'includes every request in the printed steps')
+  .parse()
+  .opts<{ seed: number; runs: number; minutes?: number; steps?: number[]; verbose?: boolean }>()
+
+function print(plan: Plan, { trace, violations }: Result): void {
+  const devices = plan.hasHttps.map((hasHttps, index) => `phone ${index + 1} ${hasHttps ? 'with' : 'without'} HTTPS`)
+  const command = `npm run simulate -- --seed ${plan.seed} --steps=${plan.steps.map(({ index }) => index)}`
+  const problems = violations.map(({ invariant, message }) => `${invariant}: ${message}`)
+  console.log([`Seed ${plan.seed}, ${devices.join(', ')}`, ...trace, ...problems, `Replay: ${command}`].join('\n'))
+  const file = process.env.CARRINHO_CI_FAILURES
+  if (file && problems.length > 0) appendFileSync(file, `${problems[0]?.split('\n')[0]} (${command})\n`)
+}
+
+const simulation = await startSimulation()
+const end = performance.now() + (options.minutes ?? 0) * 60_000
+const totals = { runs: 0, actions: 0 }
+try {
+  while (options.minutes === undefined ? totals.runs < options.runs : performance.now() < end) {
+    const plan = createPlan(options.seed + totals.runs)
+    if (options.steps) plan.steps = plan.steps.filter(({ index }) => options.steps?.includes(index))
+    const result = await simulation.run(plan, options.verbose)
+    const [violation] = result.violations
+    totals.runs += 1
+    totals.actions += result.actionCount
+    if (options.steps) print(plan, result)
+    else if (violation) {
+      console.log(`Seed ${plan.seed} violates "${violation.invariant}": ${violation.message}\nShrinking…`)
+      const smallest = await shrink(simulation, plan, violation.invariant)
+      print(smallest, await simulation.run(smallest, options.verbose))
+    }
+    if (violation) {
+      process.exitCode = 1
+      break
+    }
+  }
+  const outcome = process.exitCode ? 'the last one FAILED' : 'no violation'
+  console.log(`${totals.runs} runs from seed ${options.seed}, ${totals.actions} user actions: ${outcome}`)
+} finally {
+  await simulation.close()
+}

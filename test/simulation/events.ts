@@ -1,0 +1,182 @@
+// Carries out the steps of a plan.
+
+import type { Device } from './browser/device.ts'
+import { LIST_IDS } from './others.ts'
+import * as screen from './screen.ts'
+import { Shopper } from './shopper.ts'
+import { formatLine, isTap, type Step, USERS, type User } from './steps.ts'
+import type { World } from './world.ts'
+
+const HOUR_MS = 3_600_000
+
+/** The users who own the two devices. */
+export const OWNERS = ['Ana', 'Rui'] as const
+
+/** Returns what happened, or undefined if the step was not possible. */
+export async function runStep(world: World, step: Step): Promise<string | undefined> {
+  const device = world.devices[step.device] as Device
+  const onDevice = (await useList(world, device, step)) ?? (await useDevice(world, device, step))
+  return onDevice === undefined ? changeServer(world, step) : `${device.options.name}: ${onDevice}`
+}
+
+export function createShopper(world: World, device: Device, label: string): Shopper | undefined {
+  const { page } = device.activeTab
+  if (!page || screen.findListId(page) === undefined) return undefined
+  const { ledger, random, others } = world
+  return new Shopper({ device, page, user: others.findUser(page), ledger, random, label })
+}
+
+async function useList(world: World, device: Device, { kind, name, index }: Step): Promise<string | undefined> {
+  if (!isTap(kind) && !['add', 'clear', 'undo', 'decide'].includes(kind)) return undefined
+  const { page, target } = device.activeTab
+  const shopper = createShopper(world, device, `#${index}`)
+  if (!page || !shopper) return target === undefined ? returnToList(world, device) : undefined
+  if (kind === 'decide') return shopper.decide(world.random.pick(screen.findButtons(page)))
+  if (!screen.isWritable(page)) return undefined
+  if (isTap(kind)) return shopper.tap(kind, name)
+  if (kind === 'add') return shopper.add(name)
+  return kind === 'clear' ? shopper.clear() : shopper.undo()
+}
+
+async function returnToList(world: World, device: Device): Promise<string> {
+  const user = world.users.get(device) as User
+  const needsLogin = device.activeTab.page?.url.pathname === '/login' && device.network.mode === 'online'
+  if (needsLogin) await world.signIn(device, user)
+  const listId = LIST_IDS.find(id => world.others.findRole(id, user) !== undefined)
+  const path = listId === undefined ? '/carrinho/' : world.others.pathOf(listId, user)
+  world.open(device, path)
+  return `${needsLogin ? `sign in as ${user}, ` : ''}open ${path}`
+}
+
+async function useDevice(world: World, device: Device, step: Step): Promise<string | undefined> {
+  const { random, others, site } = world
+  const { activeTab, storage, worker, network } = device
+  const user = world.users.get(device) as User
+  const { kind } = step
+  switch (kind) {
+    case 'open': {
+      const first = others.pathOf(1, user)
+      const path = random.pick([first, first, first, first, `${first}?loja=Lidl`, '/listas/2/', '/listas/ultima', '/'])
+      world.open(device, path)
+      return `open ${path}`
+    }
+    case 'close tab':
+      activeTab.close()
+      return kind
+    case 'switch tab':
+      device.activate(device.tabs[activeTab === device.tabs[0] ? 1 : 0])
+      return kind
+    case 'sign in':
+    case 'other account signs in': {
+      if (network.mode !== 'online') return undefined
+      const next = kind === 'sign in' ? (OWNERS[step.device] as User) : 'Eva'
+      await world.signIn(device, next)
+      world.open(device, others.pathOf(1, next))
+      return `sign in as ${next}`
+    }
+    case 'sign out':
+      return network.mode === 'online' ? signOut(world, device) : undefined
+    case 'session ends':
+      await world.change(async () => site.query('delete from sessions where user_agent = ?', device.options.name))
+      return kind
+    case 'network fault':
+    case 'network back': {
+      const mode = kind === 'network back' ? 'online' : step.network
+      if (mode === network.mode) return undefined
+      device.setNetwork(mode)
+      return `network: ${mode}`
+    }
+    case 'storage closed':
+      storage.closeConnections()
+      return kind
+    case 'storage failing':
+    case 'storage full':
+    case 'storage back':
+      storage.mode = ({ 'storage failing': 'failing', 'storage full': 'full', 'storage back': 'working' } as const)[
+        kind
+      ]
+      return kind
+    case 'kill tab':
+    case 'kill worker': {
+      const realm = kind === 'kill tab' ? activeTab.page?.realm : worker?.realm
+      const operations = random.below(12)
+      realm?.killAfter(operations)
+      return realm && `${kind} after ${operations} operations`
+    }
+    case 'background sync':
+      worker?.sync()
+      return worker && kind
+    default:
+      return undefined
+  }
+}
+
+/** Presses the button twice, as the first press may only warn of waiting changes. */
+async function signOut(world: World, device: Device): Promise<string> {
+  world.open(device, '/logout')
+  for (let presses = 0; presses < 2; presses++) {
+    await world.wait(1_000)
+    const { page } = device.activeTab
+    if (page?.startedAt) page.document.querySelector<HTMLElement>('form[action="/logout"] button')?.click()
+    await world.wait(6_000)
+  }
+  world.observer.noteAccountChange(device)
+  return 'sign out'
+}
+
+async function changeServer(world: World, { kind, name }: Step): Promise<string | undefined> {
+  const { random, others, site, ledger, clock } = world
+  const listId = random.pick([1, 1, 1, 2])
+  const owner = others.getOwner(listId)
+  const member = random.pick(USERS.filter(user => user !== owner)) as User
+  const item = site.items().find(one => one.listId === listId && one.name === name)
+  const post = async (action: string, fields: Record<string, string | number>, description: string) => {
+    await world.change(() => others.post(owner, `/listas/${listId}/${action}`, fields))
+    return `computer: ${description} (list ${listId})`
+  }
+  const setRole = async (role: string) => {
+    const isRemoved = others.findRole(listId, member) === undefined
+    await world.change(() => (isRemoved ? others.invite(listId, member) : others.setRole(listId, member, role)))
+    return `computer: ${isRemoved ? `invite ${member}` : `give ${member} the role ${role}`} (list ${listId})`
+  }
+  switch (kind) {
+    case 'other adds': {
+      const entry = formatLine(name, random.pick([1, 2, 3]))
+      return post('', { entry }, `add "${entry}"`)
+    }
+    case 'other ticks':
+      return item && post('marcar', { [item.isTicked ? 'open' : 'done']: item.id }, `toggle ${name}`)
+    case 'other counts':
+      return item && post('quantidade', { step: `${item.id}:2000` }, `two more ${name}`)
+    case 'other deletes':
+      return item && post('apagar', { id: item.id }, `delete ${name}`)
+    case 'other moves':
+      return item && post('mover', { id: item.id, to: 3 - listId, do: 'mover' }, `move ${name} away`)
+    case 'owner renames':
+      return post('nome', { name: `List ${random.below(100)}` }, 'rename')
+    case 'owner changes role':
+      return setRole(others.findRole(listId, member) === 'reader' ? 'writer' : 'reader')
+    case 'owner removes member':
+      return setRole('none')
+    case 'owner hands over':
+      return setRole('owner')
+    case 'owner deletes list': {
+      const isDeleted = site.query('select 1 from lists where id = ? and removed_at is not null', listId).length > 0
+      return isDeleted ? post('recuperar', {}, 'restore the list') : post('apagar-lista', {}, 'delete the list')
+    }
+    case 'hours pass':
+      clock.suspend(13 * HOUR_MS)
+      return '13 hours pass'
+    case 'operator backs up':
+      world.backup = site.backUp()
+      ledger.noteBackup()
+      return kind
+    case 'operator restores':
+      site.restore(world.backup)
+      await world.change(() => site.migrateAfterRestore())
+      ledger.noteRestore()
+      return kind
+    default:
+      return undefined
+  }
+}

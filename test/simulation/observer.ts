@@ -1,0 +1,158 @@
+import type { Device } from './browser/device.ts'
+import type { Page } from './browser/page.ts'
+import type { Clock } from './clock.ts'
+import { type Action, findStoredAt, isSameSender, type Ledger, type RowState } from './ledger.ts'
+import type { Others } from './others.ts'
+import * as screen from './screen.ts'
+import type { Site } from './site.ts'
+import { SHOPS } from './steps.ts'
+
+/** Longer than the client's timeouts, after which it must show that a change waits. */
+const SHOWN_WITHIN_MS = 15_000
+const UNLOCKED_WITHIN_MS = 5_000
+/** The time that a page gets to read its storage after it starts. */
+const START_MS = 500
+
+interface PageRecord {
+  savedCount: number
+  /** The actions that account for the counts that the page has shown. */
+  credited: Set<Action>
+  lockedSince?: number
+}
+
+/** Checks the invariants that concern what pages show. */
+export class Observer {
+  private readonly records = new WeakMap<Page, PageRecord>()
+  private readonly storageFaultAt = new Map<Device, number>()
+  private readonly accountChangedAt = new Map<Device, number>()
+  private readonly ledger: Ledger
+  private readonly site: Site
+  private readonly clock: Clock
+  private readonly others: Others
+
+  constructor(ledger: Ledger, site: Site, clock: Clock, others: Others) {
+    this.ledger = ledger
+    this.site = site
+    this.clock = clock
+    this.others = others
+  }
+
+  check(device: Device): void {
+    if (device.storage.mode !== 'working') this.storageFaultAt.set(device, this.clock.now)
+    for (const page of device.pages.filter(one => screen.findListId(one) !== undefined)) {
+      const record = this.records.get(page) ?? { savedCount: 0, credited: new Set() }
+      this.records.set(page, record)
+      this.checkSavedCount(device, page, record)
+      this.checkControls(device, page, record)
+      const rejectedText = screen.readRejectedText(page)
+      const rejected = this.ledger.actions.findLast(action => action.page === page && action.kind === 'add')
+      if (rejected?.wasRejected && rejected.text === rejectedText) rejected.isDismissed = true
+    }
+    const { page } = device.activeTab
+    if (page && device.network.mode === 'offline') this.checkOfflineView(device, page)
+  }
+
+  /** Applies the manual's exception: signing out, or another account's sign-in, removes the offline copy. */
+  noteAccountChange(device: Device): void {
+    this.accountChangedAt.set(device, this.clock.now)
+  }
+
+  /** Applies the manual's exception: an action that could not be stored may die with its page, if that had warned of it. */
+  notePageEnd(page: Page): void {
+    const hasWarned = screen.showsText(page, screen.say('list.js.notLasting'))
+    for (const action of this.ledger.actions) {
+      // Without virtual time in between, the page died before the browser could respond to the write.
+      const isExcused = hasWarned || action.at === this.clock.now
+      if (action.page === page && findStoredAt(action) === undefined && isExcused) action.diedWithPage = true
+    }
+  }
+
+  /** For a visible page that has been online for a while, with nothing left to send. */
+  checkConvergence(page: Page): void {
+    const listId = screen.findListId(page)
+    if (listId === undefined || page.document.querySelector('#questions a[href^="/login"]')) return
+    const user = this.others.findUser(page)
+    const format = (rows: readonly RowState[] | ReturnType<Site['items']>) =>
+      rows.map(({ name, quantity, isTicked }) => `${isTicked ? '✓ ' : ''}${quantity} ${name}`).sort()
+    const shop = page.url.searchParams.get('loja')
+    const list = this.others.describeList(listId, user)
+    const isInView = (item: { shop: string }) => shop === null || item.shop === '' || item.shop === shop
+    const stored = this.site.items().filter(item => item.listId === list.id && isInView(item))
+    const heading = page.document.querySelector('h1')?.textContent ?? ''
+    const [shown, wanted] = [format(screen.readRows(page)).join(', '), format(stored).join(', ')]
+    const report = (message: string) => this.ledger.report('convergence', `${user}'s tab ${message}`)
+    if (shown !== wanted) report(`shows [${shown}], and the server has [${wanted}]`)
+    if (!heading.includes(list.name)) report('shows an old name')
+    if (screen.isWritable(page) !== list.isWritable) report('shows an old role')
+  }
+
+  private checkSavedCount(device: Device, page: Page, record: PageRecord): void {
+    const count = screen.readSavedCount(page)
+    if (count === undefined) return
+    const since = (page.startedAt ?? 0) - 1_000
+    const confirmed = this.ledger.actions.filter(
+      action => action.device === device && (action.confirmedAt ?? 0) >= since && !record.credited.has(action)
+    )
+    const increase = Math.max(0, count - record.savedCount)
+    if (increase > confirmed.length)
+      this.ledger.report('saved is true', `"Saved: ${count}" without so many confirmations`)
+    for (const action of confirmed.slice(0, increase)) record.credited.add(action)
+    record.savedCount = count
+  }
+
+  private checkControls(device: Device, page: Page, record: PageRecord): void {
+    const isLocked = device.network.mode !== 'online' && screen.hasLockedControl(page)
+    const lastAction = this.ledger.actions.findLast(action => action.page === page)?.at ?? 0
+    record.lockedSince = isLocked ? Math.max(record.lockedSince ?? this.clock.now, lastAction) : undefined
+    if (this.clock.now - (record.lockedSince ?? this.clock.now) > UNLOCKED_WITHIN_MS) {
+      this.ledger.report('no locked control', 'a control stays locked')
+    }
+  }
+
+  /** The latest action on each item must be visible, unless somebody else has changed the item since. */
+  private checkOfflineView(device: Device, page: Page): void {
+    const { now } = this.clock
+    const listId = screen.findListId(page)
+    if (listId === undefined || now - (page.startedAt ?? now) < START_MS) return
+    const isStorageHealthy = now - (this.storageFaultAt.get(device) ?? 0) > SHOWN_WITHIN_MS
+    const user = this.others.findUser(page)
+    const own = this.ledger.actions.filter(it => it.device === device && it.user === user && it.listId === listId)
+    for (const name of Object.keys(SHOPS)) {
+      const onItem = own.filter(({ names }) => names.includes(name))
+      const action = onItem.at(-1)
+      if (!action || onItem.some(it => it.wasRejected || it.isDismissed || it.diedWithPage || it.wasLostInRestore))
+        continue
+      if (action.page !== page && !(isStorageHealthy && onItem.every(findStoredAt))) continue
+      if (action.at <= (this.accountChangedAt.get(device) ?? 0) && action.isFulfilled) continue
+      if (now - action.at < SHOWN_WITHIN_MS && action.at >= (page.startedAt ?? 0)) continue
+      const isOvertaken = this.ledger.touches.some(
+        touch => touch.name === name && touch.at >= action.at && !(touch.by && isSameSender(touch.by, action))
+      )
+      if (!isOvertaken && !this.isShown(action, name, page)) {
+        this.ledger.report('offline view', `${action.description}: missing from the list shown offline`)
+      }
+    }
+  }
+
+  private isShown(action: Action, name: string, page: Page): boolean {
+    const rows = screen.readRows(page).filter(row => row.name === name)
+    const { kind, expected = {}, parent } = action
+    if (kind === 'delete' || kind === 'clear') {
+      return !rows.some(
+        ({ id }) => action.rows.some(row => row.id === id) || (parent && this.ledger.findItem(id)?.createdBy === parent)
+      )
+    }
+    if (kind === 'undo' && parent?.kind === 'add') {
+      return !rows.some(({ id }) => this.ledger.findItem(id)?.createdBy === parent || this.ledger.find(id) === parent)
+    }
+    const stored = this.site.items().filter(item => item.listId === action.listId && item.name === name)
+    if (rows.length === 0) {
+      // The row may be in another shop's view, deleted by somebody else, or newer than this copy of the list.
+      const isOwnRow = kind === 'add' || (kind === 'undo' && parent?.kind === 'delete')
+      return !isOwnRow || page.url.searchParams.has('loja')
+    }
+    const states: Partial<Record<keyof RowState, unknown>>[] = [expected, ...(action.isFulfilled ? stored : [])]
+    const aspects = Object.keys(expected) as (keyof RowState)[]
+    return rows.some(row => states.some(state => aspects.every(aspect => row[aspect] === state[aspect])))
+  }
+}

@@ -1,0 +1,101 @@
+import assert from 'node:assert/strict'
+import type { Page } from './browser/page.ts'
+import { CookieJar, createRequest, type HttpResponse } from './http.ts'
+import type { Site } from './site.ts'
+import { formatLine, USERS, type User } from './steps.ts'
+
+const credentialsOf = (user: User) => ({ email: `${user.toLowerCase()}@example.org`, password: 'a long password 2030' })
+const accountIdOf = (user: User): number => USERS.indexOf(user) + 1
+
+/** Ana's first list and one more of hers. Everybody may write on both. */
+export const LIST_IDS = [1, 2] as const
+
+/** What the users do on their computers, which have no scripts and never fail. */
+export class Others {
+  private readonly jars = new Map<User, CookieJar>(USERS.map(user => [user, new CookieJar()]))
+  private readonly site: Site
+
+  constructor(site: Site) {
+    this.site = site
+  }
+
+  async createAccountsAndLists(): Promise<void> {
+    for (const user of USERS) await this.post(user, '/signup', { name: user, ...credentialsOf(user) })
+    const lines = (...names: string[]) => names.map(name => formatLine(name, 2)).join('\n')
+    await this.post('Ana', '/carrinho/', { entry: lines('milk', 'bread', 'jam', 'salt') })
+    await this.post('Ana', '/listas/', { name: 'Party' })
+    await this.post('Ana', '/listas/2/', { entry: lines('eggs', 'tea') })
+    for (const listId of LIST_IDS) for (const user of ['Rui', 'Eva'] as const) await this.invite(listId, user)
+    assert.equal(this.site.items().length, 6)
+    assert.equal(this.site.query('select * from list_members').length, 4)
+  }
+
+  /** Signs in on a device, whose session is replaced. */
+  async signIn(jar: CookieJar, user: User, userAgent: string): Promise<void> {
+    jar.cookies.clear()
+    const { status } = await this.send(jar, '/login', credentialsOf(user), userAgent)
+    assert.ok(status < 400, `signing in: ${status}`)
+  }
+
+  post(user: User, path: string, fields: Record<string, string | number> = {}): Promise<HttpResponse> {
+    return this.send(this.jars.get(user) as CookieJar, path, fields, 'computer')
+  }
+
+  async invite(listId: number, user: User): Promise<void> {
+    const { body } = await this.post(this.getOwner(listId), `/listas/${listId}/partilhar`, { role: 'writer' })
+    const [link] = /\/convite\/[\w-]+/.exec(body) ?? []
+    if (link) await this.post(user, link)
+  }
+
+  async setRole(listId: number, user: User, role: string): Promise<void> {
+    await this.post(this.getOwner(listId), `/listas/${listId}/partilhar/papel`, { id: accountIdOf(user), role })
+  }
+
+  getOwner(listId: number): User {
+    return USERS[Number(this.site.query('select owner_id from lists where id = ?', listId)[0]?.owner_id) - 1] as User
+  }
+
+  findRole(listId: number, user: User): string | undefined {
+    if (this.getOwner(listId) === user) return 'owner'
+    const sql = 'select role from list_members where list_id = ? and account_id = ?'
+    return this.site.query(sql, listId, accountIdOf(user))[0]?.role as string | undefined
+  }
+
+  /** The list 0 is the user's first one, which had no id when the page was made. */
+  describeList(listId: number, user: User): { id: number; name: string; isWritable: boolean } {
+    const [list] = this.site.query(
+      'select * from lists where id = ? or (? = 0 and first_of = ?)',
+      listId,
+      listId,
+      accountIdOf(user)
+    )
+    if (!list) return { id: 0, name: '', isWritable: true }
+    const id = Number(list.id)
+    return { id, name: String(list.name), isWritable: this.findRole(id, user) !== 'reader' }
+  }
+
+  /** Where the site's links lead this user for a list. */
+  pathOf(listId: number, user: User): string {
+    const isFirst = this.site.query('select 1 from lists where id = ? and first_of = ?', listId, accountIdOf(user))
+    return isFirst.length > 0 ? '/carrinho/' : `/listas/${listId}/`
+  }
+
+  findUser({ document }: Page): User {
+    return USERS[Number(document.body.dataset.user) - 1] as User
+  }
+
+  private async send(jar: CookieJar, path: string, fields: object, userAgent: string): Promise<HttpResponse> {
+    const page = await this.site.handle(createRequest('/servidor'), jar.header, userAgent)
+    jar.store(page)
+    const [, token = ''] = /name="csrf_token" value="([^"]+)"/.exec(page.body) ?? []
+    const body = new URLSearchParams({ ...fields, csrf_token: token })
+    const headers = new Headers({ accept: 'text/html' })
+    const response = await this.site.handle(
+      createRequest(path, { method: 'POST', headers, body }),
+      jar.header,
+      userAgent
+    )
+    jar.store(response)
+    return response
+  }
+}

@@ -1,0 +1,64 @@
+// Reads a page as its user sees it. The invariants are checked against this and the database, never the client's internals.
+
+import { translator } from '../../src/i18n/index.ts'
+import type { Page } from './browser/page.ts'
+
+export const say = translator('en')
+
+export interface Row {
+  element: Element
+  /** An item's id, or `KEY_N` for line N of an unsent addition. */
+  id: string
+  name: string
+  quantity: number
+  isTicked: boolean
+}
+
+/** The id of the list that the page shows; undefined on other pages, and until its script has run. */
+export function findListId(page: Page): number | undefined {
+  const list = page.startedAt === undefined ? null : page.document.querySelector('item-list')
+  return list ? Number(list.getAttribute('list')) : undefined
+}
+
+/** The rows that are not struck out. */
+export const readRows = ({ document }: Page): Row[] =>
+  Array.from(document.querySelectorAll('item-list li[data-item]:not(.going)'), element => ({
+    element,
+    id: element.getAttribute('data-item') ?? '',
+    name: element.querySelector('.i')?.textContent ?? '',
+    quantity: Number.parseInt(element.querySelector(':scope > .n')?.textContent ?? '1', 10),
+    isTicked: element.querySelector<HTMLInputElement>('input[name="done"]')?.checked === true
+  }))
+
+export const isWritable = ({ document }: Page): boolean => document.querySelector('add-item') !== null
+
+/** The keys of the actions that an element of `#questions` is about. */
+export const keysOf = (element: Element): string[] =>
+  element.closest('[data-keys]')?.getAttribute('data-keys')?.split(' ') ?? []
+
+export const findButtons = ({ document }: Page, label?: string): HTMLButtonElement[] =>
+  Array.from(document.querySelectorAll<HTMLButtonElement>('#questions [data-keys] button')).filter(
+    button => label === undefined || button.textContent === label
+  )
+
+/** The keys of the actions that are shown as not done. */
+export const readNotDone = ({ document }: Page): string[] =>
+  Array.from(document.querySelectorAll('#questions .wrong[data-keys]'), keysOf).flat()
+
+export const showsText = ({ document }: Page, text: string): boolean =>
+  document.querySelector('#questions')?.textContent?.includes(text) === true
+
+/** The second number in "Sent: 3. Saved: 3." */
+export function readSavedCount({ document }: Page): number | undefined {
+  const [, count] = /Saved: (\d+)/.exec(document.querySelector('outbox-state')?.textContent ?? '') ?? []
+  return count === undefined ? undefined : Number(count)
+}
+
+/** The text in the add field, if it is shown with an error. */
+export function readRejectedText({ document }: Page): string | undefined {
+  const hasError = document.querySelector('add-item .wrong:not(:empty)') !== null
+  return hasError ? document.querySelector('textarea')?.value : undefined
+}
+
+export const hasLockedControl = ({ document }: Page): boolean =>
+  document.querySelector(':is(add-item, toast-region, #questions) :is([aria-disabled="true"], [readonly])') !== null

@@ -1,0 +1,165 @@
+import type { Device } from './browser/device.ts'
+import type { Page } from './browser/page.ts'
+import { flushTasks } from './clock.ts'
+import type { Action, Intent, Ledger } from './ledger.ts'
+import type { Random } from './random.ts'
+import * as screen from './screen.ts'
+import { formatLine, NAMES, type Tap, type User } from './steps.ts'
+
+type Details = Omit<Intent, 'key' | 'device' | 'page' | 'user' | 'listId'>
+
+interface Context {
+  device: Device
+  page: Page
+  user: User
+  ledger: Ledger
+  random: Random
+  /** Prefixes descriptions, so that each names its step. */
+  label: string
+}
+
+/** The toast that was visible when a page's latest action began. */
+const earlierToasts = new WeakMap<Page, Element | null>()
+
+/** Operates a list's page through its controls. Each method returns what it did, or undefined if the page did not allow it. */
+export class Shopper {
+  private readonly context: Context
+  private readonly page: Page
+
+  constructor(context: Context) {
+    this.context = context
+    this.page = context.page
+  }
+
+  add(name: string): Promise<string | undefined> {
+    const { random } = this.context
+    const names = [...new Set([name, ...(random.chance(0.25) ? [random.pick(NAMES)] : [])])]
+    const lines = names.map(one => ({ name: one, quantity: random.pick([1, 1, 3, 12]) }))
+    const text = lines.map(line => formatLine(line.name, line.quantity)).join('\n')
+    const description = `add ${JSON.stringify(text)}`
+    return this.perform(
+      { kind: 'add', description, names, rows: [], lines, text, expected: { isTicked: false } },
+      () => {
+        const field = this.get<HTMLTextAreaElement>('#quick textarea')
+        if (field.readOnly) return
+        field.focus()
+        field.value = text
+        field.dispatchEvent(new this.page.window.Event('input', { bubbles: true }))
+        this.get('#quick .send').click()
+      }
+    )
+  }
+
+  async tap(kind: Tap, name: string): Promise<string | undefined> {
+    const { random, ledger, device } = this.context
+    const rows = screen.readRows(this.page)
+    const found = rows.find(one => one.name === name) ?? random.pick(rows)
+    if (!found) return undefined
+    const { element, ...row } = found
+    const parent = row.id.includes('_') ? ledger.find(row.id) : undefined
+    const verb = kind === 'tick' && row.isTicked ? 'untick' : kind
+    const details = {
+      kind,
+      description: `${verb} ${parent ? 'unsent ' : ''}${row.name}`,
+      names: [row.name],
+      rows: [row],
+      parent
+    }
+    const press = (selector: string) => element.querySelector<HTMLElement>(selector)?.click()
+    if (kind === 'tick')
+      return this.perform({ ...details, expected: { isTicked: !row.isTicked } }, () => press('input'))
+
+    if (!element.querySelector('.panel')) press(':scope > button')
+    if (kind === 'delete') return this.perform(details, () => press('.panel .bad'))
+    if (kind === 'more' || kind === 'less') {
+      const delta = kind === 'more' ? 1 : -1
+      const expected = { quantity: row.quantity + delta }
+      return this.perform({ ...details, expected }, () => press(`.panel [value="${delta}"]`))
+    }
+
+    // Online, the link leads to the item's own page, which has no outbox.
+    if (device.isOnline()) return undefined
+    press('.panel a')
+    await flushTasks()
+    const input = element.querySelector<HTMLInputElement>(kind === 'edit' ? '.editor > input' : '.editor [type="file"]')
+    if (!input) return undefined
+    if (kind === 'photograph') {
+      Object.defineProperty(input, 'files', { value: [new Blob(['picture'])] })
+      return this.perform(details, () => input.dispatchEvent(new this.page.window.Event('change')))
+    }
+    const quantity = row.quantity + 5
+    input.value = input.value.replace(/^(\d+ )?/, `${quantity} `)
+    return this.perform({ ...details, expected: { quantity } }, () => press('.editor button'))
+  }
+
+  async clear(): Promise<string | undefined> {
+    const inBasket = screen.readRows(this.page).filter(({ element, isTicked }) => isTicked && element.closest('.done'))
+    const rows = inBasket.map(({ element: _, ...row }) => row)
+    const names = rows.map(({ name }) => name)
+    if (rows.length === 0) return undefined
+    return this.perform({ kind: 'clear', description: `clear ${names.join(', ')}`, names, rows }, () =>
+      this.get('button.clear').click()
+    )
+  }
+
+  /** Presses the toast's Undo button, if the toast can only be about the page's latest action. */
+  async undo(): Promise<string | undefined> {
+    const own = this.context.ledger.actions.filter(({ page }) => page === this.page)
+    const parent = own.at(-1)
+    const toast = this.page.document.querySelector('toast-region .note')
+    const button = toast?.querySelector<HTMLElement>('.undo')
+    if (!parent || !button || toast === earlierToasts.get(this.page) || parent.kind === 'undo') return undefined
+    const isUnsettled = (action: Action) => (action.confirmedAt ?? Number.POSITIVE_INFINITY) >= parent.at
+    const mentions = ({ names }: Action) => names.some(name => toast?.textContent?.includes(name))
+    if (!mentions(parent) || parent.wasRejected) return undefined
+    if (own.some(other => other !== parent && isUnsettled(other) && mentions(other))) return undefined
+    const { names, rows, expected = {}, description } = parent
+    const before = Object.fromEntries(Object.entries(rows[0] ?? {}).filter(([aspect]) => aspect in expected))
+    const details = { description: `undo (${description})`, names, rows, parent, expected: before }
+    return this.perform({ kind: 'undo', ...details }, () => button.click())
+  }
+
+  /** Presses one of the buttons above the list. */
+  async decide(button: HTMLButtonElement | undefined): Promise<string | undefined> {
+    if (!button) return undefined
+    const { ledger } = this.context
+    const keys = screen.keysOf(button)
+    const actions = keys.flatMap(key => ledger.find(key) ?? [])
+    const label = button.textContent ?? ''
+    const description = `press "${label}" for ${actions.map(action => action.description).join(', ')}`
+    if (label === 'Send anyway') {
+      for (const action of ledger.actions) action.mayOvertake ||= action.page === this.page
+      overtakingPages.add(this.page)
+    } else if (label !== screen.say('list.js.send') && label !== 'Retry') ledger.dismiss(keys)
+    const [first] = actions
+    const details = { description, names: actions.flatMap(({ names }) => names), rows: [] }
+    await this.perform({ kind: 'accept offer', ...details }, () => button.click(), first?.listId)
+    return description
+  }
+
+  /** Records an action if the page drew an idempotency key for it. */
+  private async perform(details: Details, operate: () => void, listId?: number): Promise<string | undefined> {
+    const { device, page, user, ledger, label } = this.context
+    const { drawnKeys } = page.realm
+    const count = drawnKeys.length
+    const toast = page.document.querySelector('toast-region .note')
+    const shownListId = screen.findListId(page) ?? 0
+    operate()
+    await flushTasks()
+    const key = drawnKeys[count]
+    if (key === undefined) return undefined
+    earlierToasts.set(page, toast)
+    const description = `${label} ${details.description}`
+    const action = ledger.record({ ...details, description, key, device, page, user, listId: listId ?? shownListId })
+    action.mayOvertake = overtakingPages.has(page)
+    // A page that is killed during the tap has not shown the action as taken.
+    action.diedWithPage = !page.realm.isAlive
+    return details.description
+  }
+
+  private get<E extends HTMLElement>(selector: string): E {
+    return this.page.document.querySelector(selector) as E
+  }
+}
+
+const overtakingPages = new WeakSet<Page>()

@@ -1,0 +1,112 @@
+import type { Device } from './browser/device.ts'
+import { flushTasks, START_TIME } from './clock.ts'
+import { createShopper, OWNERS, runStep } from './events.ts'
+import type { Violation } from './ledger.ts'
+import { Others } from './others.ts'
+import { Random } from './random.ts'
+import * as screen from './screen.ts'
+import { startSite } from './site.ts'
+import type { Plan, User } from './steps.ts'
+import { World } from './world.ts'
+
+/** Longer than the client's longest delay between retries. */
+const RECOVERY_MS = 80_000
+
+export interface Result {
+  violations: Violation[]
+  /** One line for each step that had an effect. */
+  trace: string[]
+  actionCount: number
+}
+
+export type Simulation = Awaited<ReturnType<typeof startSimulation>>
+
+/** Starts the server. From here on `Date.now` is the virtual time, for the server and the client alike. */
+export async function startSimulation() {
+  let current: World | undefined
+  const realNow = Date.now
+  Date.now = () => current?.clock.now ?? START_TIME
+  const site = await startSite()
+  const others = new Others(site)
+  await others.createAccountsAndLists()
+  const initial = site.backUp()
+  const onRejection = (error: unknown) => current?.reportError(error)
+  process.on('unhandledRejection', onRejection)
+
+  return {
+    /** The same plan always gives the same result. With `isVerbose` the trace includes requests. */
+    async run(plan: Plan, isVerbose = false): Promise<Result> {
+      site.restore(initial)
+      const world = new World(site, others, initial, plan)
+      current = world
+      const trace: string[] = []
+      const log = (line: string) => trace.push(`${(world.elapsedMs / 1000).toFixed(2).padStart(9)} s  ${line}`)
+      if (isVerbose) world.onRequest = line => log(`      ${line}`)
+
+      for (const [index, device] of world.devices.entries()) await openList(world, device, OWNERS[index] as User)
+      await world.wait(3_000)
+      for (const step of plan.steps) {
+        world.random = new Random(`${plan.seed} ${step.index}`)
+        const description = await runStep(world, step)
+        if (description !== undefined) log(`#${step.index} ${description}`)
+        await world.wait(step.pauseMs)
+      }
+      world.random = new Random(`${plan.seed} end`)
+      log('all faults end')
+      await recover(world)
+      for (const device of world.devices) device.shutDown()
+      await flushTasks()
+      return { violations: world.ledger.violations, trace, actionCount: world.ledger.actions.length }
+    },
+
+    async close(): Promise<void> {
+      process.off('unhandledRejection', onRejection)
+      await site.close()
+      Date.now = realNow
+    }
+  }
+}
+
+async function openList(world: World, device: Device, user: User, path = world.others.pathOf(1, user)): Promise<void> {
+  await world.signIn(device, user)
+  world.open(device, path)
+}
+
+/** Ends all faults, lets each user send what waits, and checks the final state. */
+async function recover(world: World): Promise<void> {
+  const { devices, ledger, observer } = world
+  const notDone: string[] = []
+  const sendEverything = async () => {
+    await world.wait(RECOVERY_MS)
+    let hasSent = false
+    for (const device of devices) {
+      const { page } = device.activeTab
+      const [button] = page ? screen.findButtons(page, screen.say('list.js.send')) : []
+      if (await createShopper(world, device, 'at the end')?.decide(button)) hasSent = true
+    }
+    if (hasSent) await world.wait(RECOVERY_MS)
+    for (const { activeTab } of devices) {
+      if (!activeTab.page) continue
+      observer.checkConvergence(activeTab.page)
+      notDone.push(...screen.readNotDone(activeTab.page))
+    }
+  }
+
+  for (const device of devices) {
+    for (const realm of device.realms) realm.spare()
+    device.storage.mode = 'working'
+    device.setNetwork('online')
+  }
+  for (const index of [0, 1] as const) {
+    for (const device of devices) device.activate(device.tabs[index])
+    await sendEverything()
+  }
+  for (const user of new Set(ledger.actions.map(action => action.user))) {
+    for (const device of devices) {
+      const hasOpenActions = ledger.actions.some(action => action.device === device && action.user === user)
+      if (hasOpenActions) await openList(world, device, user, '/carrinho/')
+    }
+    await sendEverything()
+  }
+  ledger.checkFinalStates(notDone)
+}

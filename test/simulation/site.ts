@@ -1,0 +1,133 @@
+import { existsSync, mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { DatabaseSync } from '@photostructure/sqlite'
+import { readConfig } from '../../src/config/config.ts'
+import type { Detail } from '../../src/lists/change-detail.ts'
+import { openStore } from '../../src/open-store.ts'
+import { noEvents } from '../../src/store/events.ts'
+import { migrate } from '../../src/store/migrate.ts'
+import '../helper/light-hashes.mjs'
+import { formWith, photo } from '../helper/pictures.ts'
+import { root, serverEnv } from '../helper/processes.ts'
+import { type HttpRequest, HttpResponse, ORIGIN } from './http.ts'
+
+type Row = Record<string, string | number | null>
+export type Backup = Map<string, Row[]>
+
+export interface StoredItem {
+  id: number
+  listId: number
+  name: string
+  quantity: number
+  shop: string
+  isTicked: boolean
+}
+
+export interface StoredChange {
+  listId: number
+  version: number
+  kind: string
+  detail: Detail
+}
+
+export type Site = Awaited<ReturnType<typeof startSite>>
+
+/** Starts the built server in this process, on an embedded database that the simulation can read and restore. */
+export async function startSite() {
+  const folder = mkdtempSync(join(existsSync('/dev/shm') ? '/dev/shm' : tmpdir(), 'carrinho-simulation-'))
+  const config = readConfig({ ...serverEnv, DATA_DIR: folder, LOGIN_LIMIT: '10000', LOG_LEVEL: 'error' })
+  const { openSite }: typeof import('../../src/server.ts') = await import(`${root}/dist/server.js`)
+  const { app, lifecycle, close } = await openSite(config, process.stderr)
+  await app.ready()
+  lifecycle.serving()
+  const store = await openStore(config, noEvents)
+  const database = new DatabaseSync(join(folder, 'carrinho.db'))
+  const picture = await photo({ width: 16, height: 16 })
+
+  const query = (sql: string, ...params: (string | number | null)[]): Row[] => database.prepare(sql).all(...params)
+  // The server's heartbeats are no part of a run. The counters come last, as inserts advance them.
+  const tables = query(
+    `select name from sqlite_master where type = 'table' and name not in ('servers', 'file_folders')
+     order by name = 'sqlite_sequence'`
+  ).map(({ name }) => String(name))
+
+  function encode(body: HttpRequest['body']): { type: string; body: string | Buffer } | undefined {
+    if (!(body instanceof FormData)) return body && { type: 'application/x-www-form-urlencoded', body: String(body) }
+    const fields = [...body].flatMap(([name, value]) => (typeof value === 'string' ? [[name, value]] : []))
+    return formWith(Object.fromEntries(fields), [{ bytes: picture }])
+  }
+
+  return {
+    query,
+
+    async handle({ url, method, headers, body }: HttpRequest, cookie: string, userAgent: string) {
+      const encoded = encode(body)
+      const reply = await app.inject({
+        method: method as 'GET' | 'POST',
+        url: url.slice(ORIGIN.length),
+        headers: {
+          'accept-language': 'en',
+          'user-agent': userAgent,
+          ...Object.fromEntries(headers),
+          ...(cookie && { cookie }),
+          ...(encoded && { 'content-type': encoded.type })
+        },
+        payload: encoded?.body
+      })
+      const lines = Object.entries(reply.headers).flatMap(([name, values]) =>
+        [values].flat().map((value): [string, string] => [name, String(value)])
+      )
+      return new HttpResponse(reply.body, { status: reply.statusCode, headers: lines })
+    },
+
+    items: (): StoredItem[] =>
+      query(
+        `select id_compras, lists.id, tipo, quantidade, local, done_at from compras
+         join lists on lists.id = list_id or (list_id = 0 and first_of = id_cliente)`
+      ).map(row => ({
+        id: Number(row.id_compras),
+        listId: Number(row.id),
+        name: String(row.tipo),
+        quantity: Number(row.quantidade),
+        shop: String(row.local),
+        isTicked: row.done_at !== null
+      })),
+
+    /** Runs `work`, and returns the changes that it committed. */
+    async recordChanges(work: () => Promise<void>): Promise<StoredChange[]> {
+      const [{ last = 0 } = {}] = query('select coalesce(max(rowid), 0) as last from changes')
+      await work()
+      return query('select list_id, version, kind, detail from changes where rowid > ?', last).map(row => ({
+        listId: Number(row.list_id),
+        version: Number(row.version),
+        kind: String(row.kind),
+        detail: JSON.parse(String(row.detail ?? '{"items":[]}'))
+      }))
+    },
+
+    backUp: (): Backup => new Map(tables.map(table => [table, query(`select * from ${table}`)])),
+
+    restore(backup: Backup): void {
+      database.exec('pragma foreign_keys = off; begin immediate')
+      for (const [table, rows] of backup) {
+        database.exec(`delete from ${table}`)
+        for (const row of rows) {
+          const values = Object.values(row)
+          database.prepare(`insert into ${table} values (${values.map(() => '?')})`).run(...values)
+        }
+      }
+      database.exec('commit')
+    },
+
+    /** The manual's step after a restore. */
+    migrateAfterRestore: () => migrate(store.dialect),
+
+    async close(): Promise<void> {
+      database.close()
+      await store.dialect.close(0)
+      await close()
+      rmSync(folder, { recursive: true })
+    }
+  }
+}

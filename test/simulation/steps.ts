@@ -1,0 +1,103 @@
+import { NETWORK_FAULTS, type NetworkMode } from './browser/network.ts'
+import { Random } from './random.ts'
+
+export const USERS = ['Ana', 'Rui', 'Eva'] as const
+export type User = (typeof USERS)[number]
+
+/** Few names, so that actions collide. None contains another. */
+export const SHOPS = { milk: 'Lidl', eggs: 'Lidl', bread: 'Aldi', jam: '', tea: '', salt: '' }
+export const NAMES = Object.keys(SHOPS) as [string, ...string[]]
+
+const TAPS = ['tick', 'more', 'less', 'delete', 'edit', 'photograph'] as const
+const USER_STEPS = { add: 6, tick: 7, more: 3, less: 1, delete: 3, edit: 1, photograph: 1, clear: 1, undo: 3 }
+const BROWSING_STEPS = { decide: 3, open: 4, 'close tab': 1, 'switch tab': 2, 'sign in': 1, 'network back': 5 }
+/** A run enables only some of these, because one fault often hides another (swarm testing). */
+const FAULT_STEPS = {
+  'network fault': 7,
+  'storage closed': 2,
+  'storage failing': 2,
+  'storage full': 2,
+  'kill tab': 2,
+  'kill worker': 2,
+  'background sync': 2,
+  'hours pass': 2,
+  'session ends': 1,
+  'other account signs in': 1,
+  'sign out': 1,
+  'other adds': 4,
+  'other ticks': 2,
+  'other counts': 1,
+  'other deletes': 2,
+  'other moves': 1,
+  'owner renames': 1,
+  'owner changes role': 2,
+  'owner removes member': 1,
+  'owner hands over': 1,
+  'owner deletes list': 1,
+  'operator restores': 2
+}
+/** The steps that a fault needs beside it. */
+const COMPANIONS = {
+  'storage failing': 'storage back',
+  'storage full': 'storage back',
+  'operator restores': 'operator backs up'
+} as const
+
+export type Tap = (typeof TAPS)[number]
+export const isTap = (kind: string): kind is Tap => TAPS.includes(kind as Tap)
+
+type StepKind =
+  | keyof typeof USER_STEPS
+  | keyof typeof BROWSING_STEPS
+  | keyof typeof FAULT_STEPS
+  | (typeof COMPANIONS)[keyof typeof COMPANIONS]
+
+/** A step draws its details from its own seed, so that removing one changes the others as little as possible. */
+export interface Step {
+  index: number
+  kind: StepKind
+  device: number
+  name: string
+  network: NetworkMode
+  /** The virtual time until the next step. Short pauses put that one between a request and its response. */
+  pauseMs: number
+}
+
+export interface Plan {
+  seed: number
+  /** For each device. */
+  hasHttps: boolean[]
+  steps: Step[]
+}
+
+const STEPS_PER_RUN = 60
+const PAUSES_MS = [30, 60, 120, 400, 1_000, 1_000, 4_000, 4_000, 20_000] as const
+
+export function createPlan(seed: number): Plan {
+  const random = new Random(seed)
+  const faults = Object.entries(FAULT_STEPS).filter(([kind]) => random.chance(kind === 'network fault' ? 0.9 : 0.4))
+  const companions = faults.flatMap(([kind]) =>
+    kind in COMPANIONS ? [[COMPANIONS[kind as keyof typeof COMPANIONS], 3] as const] : []
+  )
+  const kinds = [...Object.entries({ ...USER_STEPS, ...BROWSING_STEPS }), ...faults, ...companions].flatMap(
+    ([kind, weight]) => Array<StepKind>(weight).fill(kind as StepKind)
+  )
+  const networks: NetworkMode[] = ['offline', 'offline', ...NETWORK_FAULTS.filter(() => random.chance(0.3))]
+  const names = NAMES.filter((_, index) => index < 2 || random.chance(0.6))
+  const secondDeviceShare = random.pick([0.1, 0.5, 0.9])
+  const steps = Array.from({ length: STEPS_PER_RUN }, (_, index) => ({
+    index,
+    kind: random.pick(kinds) as StepKind,
+    device: Number(random.chance(secondDeviceShare)),
+    name: random.pick(names) as string,
+    network: random.pick(networks) as NetworkMode,
+    pauseMs: random.pick(PAUSES_MS)
+  }))
+  return { seed, hasHttps: [random.chance(0.85), random.chance(0.85)], steps }
+}
+
+/** The line that a user types for an item. */
+export function formatLine(name: string, quantity: number): string {
+  const shop = SHOPS[name as keyof typeof SHOPS]
+  return `${quantity > 1 ? `${quantity} ` : ''}${name}${shop && ` @${shop}`}`
+}
