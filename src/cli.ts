@@ -37,7 +37,8 @@ program
 program
   .command('migrate')
   .description('brings the schema of DB_HOST up to date, and adopts the tables of the lab guide')
-  .action(async () => (await commands()).migrateSchema())
+  .option('--after-restore', 'also skips the ids and versions that were issued after the restored backup')
+  .action(async (options: { afterRestore?: boolean }) => (await commands()).migrateSchema(options))
 
 program
   .command('backup <file>')

@@ -13,6 +13,7 @@ import { translator } from './i18n/index.ts'
 import { liveFolders } from './lists/pictures/folder-watch.ts'
 import { openStore, type Store } from './open-store.ts'
 import { release } from './release.ts'
+import { advanceCounters } from './store/after-restore.ts'
 import { noEvents } from './store/events.ts'
 import { driverCode, isMissing, rootError } from './store/failures.ts'
 import { inspect, migrate, migrateIfNew } from './store/migrate.ts'
@@ -22,7 +23,7 @@ import { hasControl, isLonger, isVisible, MAX_TEXT } from './text.ts'
 const print = (line: string) => process.stdout.write(`${line}\n`)
 const warn = (line: string) => process.stderr.write(`${line}\n`)
 
-export const migrateSchema = () =>
+export const migrateSchema = ({ afterRestore = false }: { afterRestore?: boolean }) =>
   withStore(async store => {
     const report = await migrate(store.dialect, warn)
     const { mended, applied, freed, heldBack, newer, version, adopted, renewed, keyless } = report
@@ -46,6 +47,11 @@ export const migrateSchema = () =>
       print(
         `a newer release brought ${newer.join(', ')}, on which this one (${release}) can serve: the rest is left to it`
       )
+    }
+    if (afterRestore) {
+      const { gap, warnings } = await advanceCounters(store.dialect, warn)
+      for (const warning of warnings) warn(warning)
+      print(`advanced ids and versions by ${gap}`)
     }
     print(`the schema is at version ${version}`)
   })

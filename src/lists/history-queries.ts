@@ -56,6 +56,12 @@ export const historyStore = {
     return rows.map(toChange)
   },
 
+  /** Whether a change is still stored. The oldest are pruned first, so all later ones are stored, too. */
+  async exists(db: Db, listId: number, version: number): Promise<boolean> {
+    const isIt = and(eq(changes.listId, listId), eq(changes.version, version))
+    return (await db.select({ version: changes.version }).from(changes).where(isIt)).length > 0
+  },
+
   /** `between` without a limit: reads the next part when the caller asks for it. */
   async *back(db: Db, listId: number, { after, before }: Range): AsyncGenerator<Change, void> {
     for (let place = before; place > after + 1; ) {

@@ -119,7 +119,8 @@ export function historyRules(store: Store) {
         wind(then, change.detail.items)
         reached = change.version - 1
       }
-      if (reached !== version) return undefined
+      // After a restore the next change has a much higher version.
+      if (reached !== version && !(await history.exists(db, now.list.id, version))) return undefined
       return {
         version,
         items: [...then]
@@ -180,7 +181,7 @@ export function historyRules(store: Store) {
       if (count === 0) return { version, full: false, items: [], removed: [] }
       const range = { after: since, before: version + 1, limit: MAX_SINCE }
       const made = count > 0 && count <= MAX_SINCE ? await history.between(db, id, range) : []
-      // Changes are numbered without gaps, so a missing one was deleted for its age.
+      // A missing change was pruned, or lost in a restore.
       if (made.length < count || count < 0) {
         const all = await items.onList(db, list)
         return all && { version: all.list.version, full: true, items: all.items, removed: [] }

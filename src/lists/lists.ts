@@ -199,7 +199,7 @@ export function listRules({ lists, changes, history, members }: Store) {
           // A removed list cannot be changed, so its latest change is its removal.
           const [drop] = await history.between(tx, list.id, { after: 0, before: version, limit: 1 })
           // MariaDB does not show this transaction a removal that came after its first read. It was not removed then.
-          if (drop?.version !== version - 1) throw new CalledOff({ status: 'noList' })
+          if (drop?.detail.list?.after.removedAt !== removedAt) throw new CalledOff({ status: 'noList' })
           const back = reversed(drop.detail.items)
           await listRows.putBack(tx, list, back)
           await listRows.setList(tx, list, { removedAt: null })

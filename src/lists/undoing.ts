@@ -33,7 +33,7 @@ export const otherThan = ({ actorId }: ListAccess, { accountId, who }: NamedChan
   accountId === actorId ? undefined : (who ?? undefined)
 
 /** The most ticks undone together; no page of the history shows more. */
-const MAX_TICKS = 100
+export const MAX_TICKS = 100
 
 const no = (status: NotUndone['status']) => new CalledOff<NotUndone>({ status })
 
@@ -210,7 +210,10 @@ export function undoRules({ accounts, changes, history, members }: Store) {
           wind(then, change.detail.items)
           if (change.detail.pair) for (const { id } of change.detail.items) moved.add(id)
         }
-        if (oldest?.version !== version + 1 || oldest.at < asked.at - UNDO_MS) throw no('tooOld')
+        // After a restore the next change has a much higher version.
+        const isComplete = oldest?.version === version + 1 || (await history.exists(tx, list.id, version))
+        if (!oldest) throw no(isComplete ? 'notThere' : 'tooOld')
+        if (!isComplete || oldest.at < asked.at - UNDO_MS) throw no('tooOld')
         if ([...moved].some(id => then.has(id) !== now.has(id))) throw no('moved')
         const done = [...new Set([...now.keys(), ...then.keys()])].flatMap((id): ItemChange[] => {
           const [before = null, after = null] = [now.get(id), then.get(id)]

@@ -127,7 +127,7 @@ export type ChangeKind =
   | 'picture'
   | 'member'
 
-/** What happened to each list, one row a change, numbered without gaps. */
+/** What happened to each list, one row a change. Versions are consecutive, except across a restore. */
 export const changes = table('changes', {
   listId: number('list_id').notNull(),
   version: number('version').notNull(),

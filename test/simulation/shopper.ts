@@ -98,7 +98,7 @@ export class Shopper {
     const names = rows.map(({ name }) => name)
     if (rows.length === 0) return undefined
     return this.perform({ kind: 'clear', description: `clear ${names.join(', ')}`, names, rows }, () =>
-      this.get('button.clear').click()
+      this.page.document.querySelector<HTMLElement>('button.clear')?.click()
     )
   }
 

@@ -6,7 +6,7 @@ import { readConfig } from '../../src/config/config.ts'
 import type { Detail } from '../../src/lists/change-detail.ts'
 import { openStore } from '../../src/open-store.ts'
 import { noEvents } from '../../src/store/events.ts'
-import { migrate } from '../../src/store/migrate.ts'
+import { advanceCounters } from '../../src/store/after-restore.ts'
 import '../helper/light-hashes.mjs'
 import { formWith, photo } from '../helper/pictures.ts'
 import { root, serverEnv } from '../helper/processes.ts'
@@ -121,7 +121,7 @@ export async function startSite() {
     },
 
     /** The manual's step after a restore. */
-    migrateAfterRestore: () => migrate(store.dialect),
+    migrateAfterRestore: () => advanceCounters(store.dialect, () => {}),
 
     async close(): Promise<void> {
       database.close()

@@ -1,5 +1,6 @@
 import { type ItemChange, isTouched } from '../../lists/change-detail.ts'
 import type { HistoryEntry } from '../../lists/history.ts'
+import { MAX_TICKS } from '../../lists/undoing.ts'
 
 /** Ticks that are less than this apart belong to one shopping trip. */
 const PAUSE_MS = 60 * 60_000
@@ -24,7 +25,9 @@ const belongTogether = (later: HistoryEntry, earlier: HistoryEntry): boolean =>
   later.accountId === earlier.accountId &&
   later.undoneBy === earlier.undoneBy &&
   later.canUndo === earlier.canUndo &&
-  later.at - earlier.at < PAUSE_MS
+  later.at - earlier.at < PAUSE_MS &&
+  // Versions jump at a restore, and ticks on both sides of it cannot be undone together.
+  later.version - earlier.version < MAX_TICKS
 
 /** Groups changes into the lines of the history's page. Both are ordered latest first. */
 export function linesOf(entries: readonly HistoryEntry[]): HistoryLine[] {

@@ -126,6 +126,7 @@ export function historyPage(pages: FastifyInstance, { history, carts, lists, pic
     const then = version === undefined ? undefined : await history.asItWas(request.db, request.list, version)
     if (!then) throw notFound()
     const { entries } = await history.page(request.db, request.list, { before: then.version + 1, limit: 1 })
+    const latest = await history.page(request.db, request.list, { limit: 1 })
     const lang = languageOf(request)
     // The order of shops has no history, so the old list is shown in today's order.
     const ordering = wantsJson(request) ? undefined : (await carts.view(request.db, request.list))?.ordering
@@ -160,7 +161,8 @@ export function historyPage(pages: FastifyInstance, { history, carts, lists, pic
           at: entries[0]?.at ?? null,
           groups: groupByShop(rows.filter(({ isDone }) => !isDone).map(withPhotos), ordering ?? unordered),
           done: rows.filter(({ isDone }) => isDone).map(withPhotos),
-          isLatest: then.version === here.list.version,
+          // A restore advances the list's version without a change.
+          isLatest: [here.list.version, latest.entries[0]?.version].includes(then.version),
           mayWrite: suffices(request.list.role, 'writer'),
           operation: newKey()
         })

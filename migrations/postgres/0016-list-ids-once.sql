@@ -1,0 +1,2 @@
+-- serves: 0.2.0
+-- Only the embedded database needs this step: this one never issues a list's id twice.

@@ -1,0 +1,57 @@
+import { MAX_ID } from './adoption/survey.ts'
+import { findCounter } from './counters.ts'
+import type { Dialect, RunStatement } from './dialect.ts'
+
+const ID_COLUMNS = { clientes: 'id_cliente', lists: 'id', compras: 'id_compras' }
+
+export interface RestoreReport {
+  /** How many ids and versions were skipped. */
+  gap: number
+  /** The counters that could not skip so many, each with the reason. */
+  warnings: string[]
+}
+
+/**
+ * The gap must exceed what was issued since the backup. It grows with the backup's age, so that a second restore of the same
+ * backup also skips what was issued after the first, and it grows slowly, because ids have 32 bits.
+ */
+export const gapFor = (ageMs: number): number => 1_000_000 + Math.ceil(10_000 * Math.sqrt(Math.max(0, ageMs) / 1000))
+
+/**
+ * Skips the ids and versions that a restored database may have issued after its backup, because browsers and API clients still
+ * hold them. It can be repeated, and run again after an interruption. The schema must be up to date.
+ */
+export function advanceCounters({ engine, migrator }: Dialect, say: (line: string) => void): Promise<RestoreReport> {
+  return migrator.exclusively(say, async run => {
+    const gap = gapFor(Date.now() - (await findLatestWrite(run)))
+    const warnings: string[] = []
+    for (const [table, column] of Object.entries(ID_COLUMNS)) {
+      const counter = await findCounter[engine](run, table, column)
+      if (!counter) {
+        warnings.push(`${table}.${column} has no AUTOINCREMENT, so its ids may be issued again`)
+        continue
+      }
+      const skipped = Math.min(gap, Math.floor((MAX_ID - counter.last) / 2))
+      if (skipped < gap) warnings.push(`${table}.${column} is close to its limit of ${MAX_ID}, and skipped only ${skipped} ids`)
+      if (skipped > 0) await counter.advanceTo(counter.last + skipped)
+    }
+    await createMissingFirstLists(run)
+    await run(`update lists set version = version + ${gap}`)
+    await run(`update shop_orders set version = version + ${gap}`)
+    return { gap, warnings }
+  })
+}
+
+/** Estimates the time of the backup. The first migration stands in where there is no change; later ones may be of this run. */
+async function findLatestWrite(run: RunStatement): Promise<number> {
+  const [row] = await run('select coalesce((select max(at) from changes), (select min(applied_at) from schema_migrations))')
+  return Number(row?.[0])
+}
+
+/** A first list gets its row with its first change, and would then count its versions from the start again. */
+const createMissingFirstLists = (run: RunStatement): Promise<unknown> =>
+  run(
+    `insert into lists (owner_id, first_of, name, version, created_at)
+     select id_cliente, id_cliente, '', 0, ${Date.now()} from clientes
+     where not exists (select 1 from lists where first_of = id_cliente)`
+  )

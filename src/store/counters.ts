@@ -1,0 +1,56 @@
+import type { Dialect, RunStatement } from './dialect.ts'
+
+/** The counter from which a table's ids are generated. */
+export interface Counter {
+  /** No id above this has been issued. */
+  last: number
+  advanceTo(last: number): Promise<unknown>
+}
+
+type FindCounter = (run: RunStatement, table: string, column: string) => Promise<Counter | undefined>
+
+const readNumber = async (run: RunStatement, query: string): Promise<number> => Number((await run(query))[0]?.[0] ?? 0)
+
+/** The sequence of an identity or serial column, or the one that the column's default names. */
+const postgresSequenceOf = (table: string, column: string): string =>
+  `select coalesce(pg_get_serial_sequence('${table}', '${column}'), (
+     select d.refobjid::regclass::text from pg_depend d
+       join pg_attrdef ad on ad.oid = d.objid
+       join pg_attribute a on a.attrelid = ad.adrelid and a.attnum = ad.adnum
+       join pg_sequence s on s.seqrelid = d.refobjid
+     where ad.adrelid = '${table}'::regclass and a.attname = '${column}' limit 1))`
+
+/**
+ * Finds a table's counter, on each engine. Table and column names must be constants. Undefined for an adopted SQLite table
+ * without AUTOINCREMENT.
+ */
+export const findCounter: Record<Dialect['engine'], FindCounter> = {
+  mysql: async (run, table) => ({
+    last:
+      (await readNumber(
+        run,
+        `select auto_increment from information_schema.tables where table_schema = database() and table_name = '${table}'`
+      )) - 1,
+    advanceTo: last => run(`alter table ${table} auto_increment = ${last + 1}`)
+  }),
+
+  async postgres(run, table, column) {
+    const sequence = String((await run(postgresSequenceOf(table, column)))[0]?.[0])
+    return {
+      last: await readNumber(run, `select greatest(last_value, (select max(${column}) from ${table})) from ${sequence}`),
+      advanceTo: last => run('select setval($1, $2)', [sequence, last])
+    }
+  },
+
+  async sqlite(run, table) {
+    const definition = `select 1 from sqlite_master where name = '${table}' and sql like '%autoincrement%'`
+    if ((await run(definition)).length === 0) return undefined
+    return {
+      last: await readNumber(run, `select seq from sqlite_sequence where name = '${table}'`),
+      async advanceTo(last) {
+        await run(`delete from sqlite_sequence where name = '${table}'`)
+        await run(`insert into sqlite_sequence (name, seq) values ('${table}', ${last})`)
+      }
+    }
+  }
+}
