@@ -191,7 +191,8 @@ export function claimHeard(stage: Stage): void {
   const late = ms.filter(delay => delay > HEARD_WITHIN_MS).length
   stage.claim(
     'while nothing is broken everybody else on a list is notified of each change',
-    missed === 0 && stage.heard.length > 0,
+    // The shorter window leaves changes to check even in a run whose faults follow each other closely.
+    missed === 0 && stage.measureHeard(HEARD_WITHIN_MS).checked > 0,
     `${stage.heard.length} live updates arrived; of ${checked} expected outside of faults, ${missed} did not`
   )
   stage.claimLatency(
