@@ -12,6 +12,9 @@ type ErrorPage =
   | 'readOnly'
   | 'notFound'
   | 'listGone'
+  | 'listClosed'
+  | 'itemGone'
+  | 'nothingToUndo'
   | 'notAllowed'
   | 'linkReads'
   | 'linkClosed'
@@ -103,8 +106,12 @@ export const unsupportedMedia = () => new AppError('unsupported_media_type', 415
 /** What was sent is text in another encoding, or none at all. */
 export const notUtf8 = () => new AppError('not_utf8', 400, 'notUtf8')
 export const notFound = () => new AppError('not_found', 404, 'notFound')
-/** The same answer for a list that was deleted, never existed, or is somebody else's. */
+/** For the owner of a list, who can restore it if it was deleted. */
 export const listGone = () => new AppError('not_found', 404, 'listGone')
+/** For everybody else. It does not reveal whether the list exists. */
+export const listClosed = () => new AppError('not_found', 404, 'listClosed')
+export const itemGone = () => new AppError('not_found', 404, 'itemGone')
+export const nothingToUndo = () => new AppError('not_found', 404, 'nothingToUndo')
 /** A member's role does not allow this. The page names the list's `owner`, who can change that. */
 export const notAllowed = (owner: string) => new AppError('not_allowed', 403, 'notAllowed', { params: { owner } })
 /** The same to a guest, who is told nobody's name. */

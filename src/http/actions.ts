@@ -3,6 +3,7 @@ import { notFound } from '../errors.ts'
 import { type RawForm, typed } from '../fields.ts'
 import type { MessageKey, Params } from '../i18n/index.ts'
 import { digest } from '../keys.ts'
+import { fieldsOf } from './forms.ts'
 import { translateFor, wantsJson } from './language.ts'
 import { type Reason, type RefusalTexts, refusals } from './refusals.ts'
 import { respond, type Wrong } from './respond.ts'
@@ -14,6 +15,13 @@ export const pageKey = (fields: RawForm, ...what: (string | number)[]): string |
   const operation = typed(fields, 'operation')
   return operation === '' ? undefined : digest(operation, ...what)
 }
+
+/** Only the browser's outbox names its account. Two of its tabs may send the same request, in any order with later ones. */
+export const isFromOutbox = ({ headers }: FastifyRequest): boolean => headers['x-account'] !== undefined
+
+/** The key of a request that has one of its own, as those of the outbox do. */
+export const operationOf = (request: FastifyRequest): string | undefined =>
+  typed(fieldsOf(request), 'operation') || undefined
 
 /** Looks up the code and text of a refusal; `own` replaces the text. @throws AppError not_found */
 function sayWhy(reason: Reason, own: MessageKey | undefined): { error: string; key: MessageKey; params?: Params } {

@@ -1,5 +1,5 @@
 import type { FastifyError, FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
-import { AppError, badRequest, listGone, methodNotAllowed, notFound, unsupportedMedia } from '../errors.ts'
+import { AppError, badRequest, listClosed, listGone, methodNotAllowed, notFound, unsupportedMedia } from '../errors.ts'
 import { type FormField, type RawForm, typed } from '../fields.ts'
 import { isForeign } from './csrf.ts'
 import type { FloodLog } from './flood-log.ts'
@@ -36,7 +36,11 @@ export function errorPages(app: FastifyInstance, { flood }: { flood: FloodLog })
   const noteFailure = failureLog(flood)
   app.setErrorHandler(async (raw, request, reply) => {
     const error = noteFailure(raw, request)
-    return answerError(error.code === 'not_found' && isOfList(request) ? listGone() : error, request, reply)
+    return answerError(
+      error.page === 'notFound' && isOfList(request) ? explainMissingList(request) : error,
+      request,
+      reply
+    )
   })
 
   app.setNotFoundHandler(async (request, reply) => {
@@ -49,6 +53,10 @@ export function errorPages(app: FastifyInstance, { flood }: { flood: FloodLog })
 
 /** A list may be deleted while a tab has it open: what is sent from there, or loaded again, says so and where it is. */
 const isOfList = ({ routeOptions }: FastifyRequest) => routeOptions.url?.startsWith('/listas/:list') === true
+
+/** `list` is not set if the URL names none. */
+const explainMissingList = ({ list }: Partial<FastifyRequest>): AppError =>
+  list?.role === 'owner' && !list.isForeign ? listGone() : listClosed()
 
 const METHODS = ['GET', 'HEAD', 'POST'] as const
 
@@ -88,7 +96,9 @@ async function answerError(error: AppError, request: FastifyRequest, reply: Fast
   return reply.page('error', {
     ...page,
     retryAfterSeconds: request.method === 'GET' ? page.retryAfterSeconds : null,
-    backTo: error.page === 'listGone' ? '/listas/' : (pageOfFile(error, request) ?? '/')
+    backTo: ['listGone', 'listClosed', 'itemGone'].includes(error.page)
+      ? '/listas/'
+      : (pageOfFile(error, request) ?? '/')
   })
 }
 

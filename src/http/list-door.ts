@@ -1,6 +1,7 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { linkClosed, linkReads, notAllowed, notFound } from '../errors.ts'
 import { type ListAccess, type ListId, type Role, suffices } from '../lists/access.ts'
+import { isKeyUsed } from '../lists/changes.ts'
 import { parseId } from '../lists/ids.ts'
 import type { ListInfo } from '../lists/items.ts'
 import { memberStore } from '../lists/member-queries.ts'
@@ -17,6 +18,11 @@ declare module 'fastify' {
   interface FastifyContextConfig {
     /** What one has to be on the list of the route. By default a writer, and a reader for what only reads. */
     needs?: Role
+    /**
+     * Returns the idempotency key of a request. A writer who has become a reader may still retry with a key that was used, and
+     * so learn that the change was saved. Only for routes whose transaction checks that the user may write.
+     */
+    idempotencyKey?: (request: FastifyRequest) => string | undefined
   }
   interface FastifyRequest {
     /** Of routes behind `listDoor`. */
@@ -49,16 +55,16 @@ export async function findList(request: FastifyRequest, { readId, baseOf }: Addr
 }
 
 /** Checks that the account has the role on this list that the route needs. @throws AppError not_found, not_allowed */
-export async function getAccess(
-  { account, db, method, routeOptions }: FastifyRequest,
-  id: ListId
-): Promise<ListAccess> {
+export async function getAccess(request: FastifyRequest, id: ListId): Promise<ListAccess> {
+  const { account, db, method, routeOptions } = request
   if (!account) throw notFound()
   const access = await memberStore.accessTo(db, account.id, id)
   const isRead = method === 'GET' || method === 'HEAD'
   const needed = routeOptions.config.needs ?? (isRead ? 'reader' : 'writer')
-  if (!suffices(access.role, needed)) throw notAllowed(access.owner ?? '')
-  return access
+  if (suffices(access.role, needed)) return access
+  const key = routeOptions.config.idempotencyKey?.(request)
+  if (key !== undefined && (await isKeyUsed(db, account.id, key))) return access
+  throw notAllowed(access.owner ?? '')
 }
 
 /** Sets `request.list` before a handler of this scope runs. */

@@ -66,6 +66,12 @@ export const common: Texts<typeof pt> = {
   'listGone.title': 'This list is no longer here',
   'listGone.text':
     'This list, or what you were looking for on it, was deleted, or the address is wrong. A deleted list stays under “Lists” for 30 days: you can restore it there.',
+  'listClosed.title': 'This list is no longer here',
+  'listClosed.text': 'It is no longer shared with you, its owner has deleted it, or the address is wrong.',
+  'itemGone.title': 'This item is no longer here',
+  'itemGone.text': 'It was deleted or moved to another list, or the address is wrong.',
+  'nothingToUndo.title': 'Nothing to undo',
+  'nothingToUndo.text': 'There was nothing to undo: that change made no difference, or is no longer in the history.',
   'methodNotAllowed.title': 'That cannot be done here',
   'methodNotAllowed.text':
     'This address does not accept that kind of request. Go back and use the buttons of the page.',

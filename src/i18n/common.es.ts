@@ -66,6 +66,12 @@ export const common: Texts<typeof pt> = {
   'listGone.title': 'Esta lista ya no está aquí',
   'listGone.text':
     'Esta lista, o lo que buscas en ella, se ha borrado, o la dirección está mal. Una lista borrada sigue 30 días en «Listas»: puedes recuperarla allí.',
+  'listClosed.title': 'Esta lista ya no está aquí',
+  'listClosed.text': 'Ya no se comparte contigo, quien la tenía la ha borrado, o la dirección está mal.',
+  'itemGone.title': 'Este artículo ya no está aquí',
+  'itemGone.text': 'Se ha borrado o se ha movido a otra lista, o la dirección está mal.',
+  'nothingToUndo.title': 'Nada que deshacer',
+  'nothingToUndo.text': 'No había nada que deshacer: ese cambio no cambió nada, o ya no está en el historial.',
   'methodNotAllowed.title': 'No se puede hacer eso aquí',
   'methodNotAllowed.text': 'Esta dirección no acepta ese tipo de petición. Vuelve y usa los botones de la página.',
   'tooLarge.title': 'Es demasiado grande',

@@ -63,6 +63,12 @@ export const common = {
   'listGone.title': 'Esta lista já não está aqui',
   'listGone.text':
     'Esta lista, ou o que procura nela, foi apagada, ou o endereço está errado. Uma lista apagada fica 30 dias em «Listas»: pode recuperá-la lá.',
+  'listClosed.title': 'Esta lista já não está aqui',
+  'listClosed.text': 'Deixou de ser partilhada consigo, foi apagada por quem a tinha, ou o endereço está errado.',
+  'itemGone.title': 'Este artigo já não está aqui',
+  'itemGone.text': 'Foi apagado ou passou para outra lista, ou o endereço está errado.',
+  'nothingToUndo.title': 'Nada para anular',
+  'nothingToUndo.text': 'Não havia nada para anular: essa alteração não mudou nada, ou já não está no histórico.',
   'methodNotAllowed.title': 'Não é possível fazer isso aqui',
   'methodNotAllowed.text': 'Este endereço não aceita esse tipo de pedido. Volte e use os botões da página.',
   'tooLarge.title': 'É demasiado grande',

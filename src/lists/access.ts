@@ -23,6 +23,8 @@ export interface ListAccess extends ListRef {
   role: Role
   /** The owner's name, where that is somebody else. */
   owner?: string
+  /** The account has no such list, so no query will find it. */
+  isForeign?: true
 }
 
 /** The actor of changes made through a guest link. No account has this id. */

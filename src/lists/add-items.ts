@@ -2,7 +2,7 @@ import type { Store } from '../open-store.ts'
 import type { Db, DbSession } from '../store/db-session.ts'
 import { CalledOff } from '../store/failures.ts'
 import type { ListAccess } from './access.ts'
-import { type Detail, differenceOf, type ItemChange, type ItemContent } from './change-detail.ts'
+import { type Detail, differenceOf, type ItemChange, type ItemContent, type PresentItem } from './change-detail.ts'
 import { askedBy, type Done, type Refused, resultOf } from './changes.ts'
 import { itemForm, MAX_ITEMS } from './item-schema.ts'
 import { knownNames } from './known-names.ts'
@@ -43,18 +43,14 @@ function digestOfOlder(added: readonly NewItem[]): string | undefined {
 }
 
 /** An addition that is on the list already, and whose quantity was therefore left alone. */
-export interface Again {
-  /** The place of the addition among those that were asked for. */
-  index: number
+export interface Again extends PresentItem {
   asked: ItemContent
-  item: Item
 }
 
 /** The items that additions became, each once. `each` has for each addition its place in `items`; −1: it changed none. */
 export interface Additions {
   items: Added[]
   each: number[]
-  /** Only the request that added it knows this. */
   again?: readonly Again[]
   /** The additions, completed with the account's known names and shops. A repeated request may complete them differently. */
   settled?: readonly ItemContent[]
@@ -76,10 +72,15 @@ interface Writing extends Adding {
   shop?: string | undefined
   /** Items to remove in the same change: they were another reading of the same text. */
   insteadOf?: readonly number[]
+  /**
+   * Records an empty change if everything is on the list already. Otherwise the key stays free, and a late duplicate of the
+   * request would take an item out of the basket that the user has ticked since.
+   */
+  alwaysUsesKey?: boolean
 }
 
 type NotAdded = { status: 'full' | 'uidTaken' | 'uidTwice' | 'outOfBounds' }
-/** All of it is to buy already. Nothing was done, and the key is free. */
+/** All of it is to buy already, and nothing was done. */
 type AllAgain = { status: 'again'; again: readonly Again[] }
 
 export function addingRules({ changes, remembered }: Store) {
@@ -89,7 +90,7 @@ export function addingRules({ changes, remembered }: Store) {
     db: DbSession,
     list: ListAccess,
     added: readonly NewItem[],
-    { key, merge = false, isWritten = false, shop: here, insteadOf = [] }: Writing
+    { key, merge = false, isWritten = false, shop: here, insteadOf = [], alwaysUsesKey = false }: Writing
   ): Promise<Done<Additions> | Refused | NotAdded | AllAgain> => {
     const uids = added.flatMap(({ uid }) => uid ?? [])
     const ticked = added.flatMap(({ done }, index) => (done ? [index] : []))
@@ -115,17 +116,19 @@ export function addingRules({ changes, remembered }: Store) {
     const shops = new Map<number, string>()
     const texts = added.map(one => one.written ?? '')
     let settled: readonly ItemContent[] = contents
-    let again: Again[] = []
+    const withRequested = (present: readonly PresentItem[]): Again[] =>
+      present.map(one => ({ ...one, asked: settled[one.index] as ItemContent }))
     const outcome = await changes.decide<NotAdded | AllAgain>(db, asked, list, async (tx, list) => {
       if (new Set(uids).size < uids.length) throw new CalledOff({ status: 'uidTwice' })
       if (await listRows.hasUid(tx, list, uids)) throw new CalledOff({ status: 'uidTaken' })
       const replaced = [...(await listRows.some(tx, list, insteadOf)).values()]
       const gone = await listRows.removeAll(tx, list, replaced)
-      again = []
+      const present: PresentItem[] = []
       const { items, each } = await addAll(tx, list, contents, merge, {
         grown: (id, { shop }) => shops.set(id, shop),
         ...(isWritten && {
-          again: (index: number, item: Item) => again.push({ index, asked: settled[index] as ItemContent, item })
+          again: (index: number, { id, type, thousandths, unit, shop }: Item) =>
+            present.push({ index, item: { id, type, thousandths, unit, shop } })
         }),
         async settle(there) {
           const fillsShops = isWritten && here === undefined
@@ -134,18 +137,22 @@ export function addingRules({ changes, remembered }: Store) {
           return settled
         }
       })
-      if (items.length + gone.length === 0) throw new CalledOff<AllAgain>({ status: 'again', again })
+      if (items.length + gone.length === 0 && !alwaysUsesKey)
+        throw new CalledOff<AllAgain>({ status: 'again', again: withRequested(present) })
       return {
         kind: 'add',
-        detail: { items: [...items, ...gone], ...(each && { each }) },
-        added: settled.filter((_, index) => !again.some(one => one.index === index))
+        detail: { items: [...items, ...gone], ...(each && { each }), ...(present.length > 0 && { present }) },
+        added: settled.filter((_, index) => !present.some(one => one.index === index))
       }
     })
+    if ('detail' in outcome && outcome.detail.items.length === 0 && outcome.detail.present) {
+      return { status: 'again', again: withRequested(outcome.detail.present) }
+    }
     // A repeated request ran on the list that the first one left, before its key was found. What it saw there is no result.
     return resultOf(outcome, made => ({
       ...additionsIn(made, outcome.status === 'done' ? shops : undefined),
       ...((isWritten || settled !== contents) && { settled }),
-      ...(outcome.status === 'done' && again.length > 0 && { again })
+      ...(made.detail.present && { again: withRequested(made.detail.present) })
     }))
   }
 

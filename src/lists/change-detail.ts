@@ -35,12 +35,20 @@ export interface Detail {
   pair?: { listId: number; version: number }
   /** For each addition, the index in `items` of the item that it became. Absent if each became its own. */
   each?: number[]
+  /** The additions whose item was on the list already, and kept its quantity. A retry reports them again. */
+  present?: PresentItem[]
   /** Of a copy: the list that it was copied from. */
   from?: number
   /** The ids of all lists of an import, on the change that made the last one. */
   imported?: number[]
   /** Fields that an edit left alone, because somebody else had changed them. */
   conflicts?: Conflict[]
+}
+
+export interface PresentItem {
+  /** The index of the addition in the request. */
+  index: number
+  item: Pick<ItemContent, 'type' | 'thousandths' | 'unit' | 'shop'> & { id: number }
 }
 
 export interface Conflict {

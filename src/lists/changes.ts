@@ -124,6 +124,10 @@ const findByKey = async (db: Db, accountId: number, key: string) => {
   return found
 }
 
+/** Whether this account has made a change with this idempotency key. */
+export const isKeyUsed = async (db: Db, accountId: number, key: string): Promise<boolean> =>
+  (await findByKey(db, accountId, storedKey(key))) !== undefined
+
 /** `changes`: every write on a list, numbered, once for each key. */
 export function changeStore() {
   /** Runs `make` at most once for a key, however often the request or its transaction is repeated. */

@@ -75,8 +75,8 @@ export const memberStore = {
    * reads it, or the transaction that changes it, then finds nothing.
    */
   async accessTo(db: Db, accountId: number, id: ListId): Promise<ListAccess> {
-    const found = isFirst(id) ? undefined : await memberStore.roleOn(db, id, accountId)
-    return { ...ownList(accountId, id), ...found }
+    if (isFirst(id)) return ownList(accountId, id)
+    return { ...ownList(accountId, id), ...((await memberStore.roleOn(db, id, accountId)) ?? { isForeign: true }) }
   },
 
   /** The people on a list: its owner, then the members in the order in which they joined. */

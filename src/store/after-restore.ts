@@ -1,4 +1,4 @@
-import { MAX_ID } from './adoption/survey.ts'
+import { FEW_IDS, MAX_ID } from './adoption/survey.ts'
 import { findCounter } from './counters.ts'
 import type { Dialect, RunStatement } from './dialect.ts'
 
@@ -31,8 +31,10 @@ export function advanceCounters({ engine, migrator }: Dialect, say: (line: strin
         warnings.push(`${table}.${column} has no AUTOINCREMENT, so its ids may be issued again`)
         continue
       }
-      const skipped = Math.min(gap, Math.floor((MAX_ID - counter.last) / 2))
-      if (skipped < gap) warnings.push(`${table}.${column} is close to its limit of ${MAX_ID}, and skipped only ${skipped} ids`)
+      // Half of the remaining ids stay, apart from those without which `migrate` refuses a table.
+      const skipped = Math.min(gap, Math.floor((MAX_ID - FEW_IDS - counter.last) / 2))
+      if (skipped < gap)
+        warnings.push(`${table}.${column} is close to its limit of ${MAX_ID}, and skipped only ${skipped} ids`)
       if (skipped > 0) await counter.advanceTo(counter.last + skipped)
     }
     await createMissingFirstLists(run)
@@ -44,7 +46,9 @@ export function advanceCounters({ engine, migrator }: Dialect, say: (line: strin
 
 /** Estimates the time of the backup. The first migration stands in where there is no change; later ones may be of this run. */
 async function findLatestWrite(run: RunStatement): Promise<number> {
-  const [row] = await run('select coalesce((select max(at) from changes), (select min(applied_at) from schema_migrations))')
+  const [row] = await run(
+    'select coalesce((select max(at) from changes), (select min(applied_at) from schema_migrations))'
+  )
   return Number(row?.[0])
 }
 

@@ -37,7 +37,10 @@ export const findCounter: Record<Dialect['engine'], FindCounter> = {
   async postgres(run, table, column) {
     const sequence = String((await run(postgresSequenceOf(table, column)))[0]?.[0])
     return {
-      last: await readNumber(run, `select greatest(last_value, (select max(${column}) from ${table})) from ${sequence}`),
+      last: await readNumber(
+        run,
+        `select greatest(last_value, (select max(${column}) from ${table})) from ${sequence}`
+      ),
       advanceTo: last => run('select setval($1, $2)', [sequence, last])
     }
   },

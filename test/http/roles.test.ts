@@ -55,6 +55,7 @@ const WHO_MAY = {
   'who has the link': `
     GET POST /convite/:token
     GET POST /p/:token
+    POST /p/:token/marcar
     GET POST /recuperar/:token`,
   'signed in': `
     GET /.well-known/change-password

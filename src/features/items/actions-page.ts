@@ -1,6 +1,6 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
-import { badRequest } from '../../errors.ts'
-import { refuseButton } from '../../http/actions.ts'
+import { badRequest, nothingToUndo } from '../../errors.ts'
+import { operationOf, refuseButton } from '../../http/actions.ts'
 import { fieldsOf } from '../../http/forms.ts'
 import { languageOf, translateFor } from '../../http/language.ts'
 import type { Reason } from '../../http/refusals.ts'
@@ -24,7 +24,10 @@ interface Parts {
 /** The buttons of a list: tick, count, delete, clear and undo. Each makes one change under a key. */
 export function listActions(pages: FastifyInstance, { carts, history }: Parts): void {
   // Their answers are too short to be worth compressing.
-  const options = { compress: false, config: { form: rowForm, page: `${pages.prefix}/` } } as const
+  const options = {
+    compress: false,
+    config: { form: rowForm, page: `${pages.prefix}/`, idempotencyKey: operationOf }
+  } as const
 
   /** The page on which the button was pressed, as it is now; or that of the item whose quantity was pressed. */
   const back = (request: FastifyRequest): string => {
@@ -136,6 +139,7 @@ export function listActions(pages: FastifyInstance, { carts, history }: Parts): 
     const result = await history.undo(request.db, request.list, version, rowKey(fields, 'undo', version))
     // The checkboxes are saved after the undo, so that a box that was pressed since wins over it.
     const gone = await saveTicksToo(carts, request)
+    if (result.status === 'notThere') throw nothingToUndo()
     if (!('version' in result)) return refuse(request, reply, result.status)
     const { db, list } = request
     const said = await undoneMessage(result, languageOf(request), id => carts.find(db, list, id))

@@ -1,6 +1,6 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { type AnyForm, type FieldErrors, typed } from '../../fields.ts'
-import { refuseForm } from '../../http/actions.ts'
+import { isFromOutbox, operationOf, refuseForm } from '../../http/actions.ts'
 import { fieldsOf } from '../../http/forms.ts'
 import { sentJson, translateFor } from '../../http/language.ts'
 import { respond, type Wrong } from '../../http/respond.ts'
@@ -49,7 +49,7 @@ export function addItems(pages: FastifyInstance, { carts, shops, json, show }: P
   const options = {
     compress: false,
     prefixTrailingSlash: 'slash',
-    config: { form: addForms, page: `${pages.prefix}/` }
+    config: { form: addForms, page: `${pages.prefix}/`, idempotencyKey: operationOf }
   } as const
 
   pages.post('/', options, async (request, reply) => {
@@ -123,7 +123,7 @@ export function addItems(pages: FastifyInstance, { carts, shops, json, show }: P
     const { shop } = filterIn(fields)
     // A person is told that an item is already there; for a program its quantity is increased.
     const isWritten = merge && !sentJson(request)
-    const asked = { key: typed(fields, 'operation') || undefined, merge, isWritten, shop }
+    const asked = { key: operationOf(request), merge, isWritten, shop, alwaysUsesKey: isFromOutbox(request) }
     const result = await carts.addWritten(db, list, how.items, asked)
     if (!('items' in result || 'again' in result)) {
       const was = typedIn(fields, how.isQuick)

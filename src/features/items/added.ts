@@ -3,6 +3,7 @@ import { languageOf, translateFor } from '../../http/language.ts'
 import type { Flash, FlashAction } from '../../http/respond.ts'
 import { type Language, type Said, textOf } from '../../i18n/index.ts'
 import type { Additions, Again, Done, NewItem } from '../../lists/items.ts'
+import { ONE } from '../../lists/quantity.ts'
 import type { Entry } from '../../lists/quick-entry/line.ts'
 import { addedMessage, type HowWritten } from './added-message.ts'
 import type { ListJson } from './list-json.ts'
@@ -32,9 +33,26 @@ function settle(result: Result, { items }: Pick<HowAdded, 'items'>) {
 const idsIn = ({ items, each, again = [] }: Additions): (number | null)[] =>
   each.map((place, index) => items[place]?.id ?? again.find(one => one.index === index)?.item.id ?? null)
 
+/** A retry of an addition that left nothing to decide. */
+const isPlainReplay = (result: Result): boolean => result.status === 'already' && result.again === undefined
+
+/** The row of each requested item, and whether that is new, was changed, or was on the list already. */
+const rowsIn = ({ items, each, again = [] }: Additions, settled: readonly NewItem[]) =>
+  settled.map(({ type, thousandths, unit, done = false }, index) => {
+    const present = again.find(one => one.index === index)?.item
+    const added = items[each[index] ?? -1]
+    const row = { type, thousandths, unit, ...(present ?? added?.after) }
+    const outcome = present ? 'present' : added?.merged === false ? 'created' : 'merged'
+    return { name: row.type, thousandths: row.thousandths, unit: row.unit, isTicked: done, outcome }
+  })
+
+/** Whether the user wrote a quantity that the item on the list does not have. */
+const isQuantityDropped = ({ asked, item }: Again): boolean =>
+  asked.thousandths !== item.thousandths && (asked.thousandths !== ONE || asked.unit !== '')
+
 /** What became of each item that was asked for, in words. */
 export function addedInWords(result: Result, how: Omit<HowAdded, 'others'>, language: Language): Said {
-  if (result.status === 'already') return { key: 'flash.alreadyAdded', params: { type: how.items[0]?.type ?? '' } }
+  if (isPlainReplay(result)) return { key: 'flash.alreadyAdded', params: { type: how.items[0]?.type ?? '' } }
   const { added, settled } = settle(result, how)
   return addedMessage(settled, added, language, how)
 }
@@ -46,7 +64,7 @@ export function tellAdded(request: FastifyRequest, json: ListJson, result: Resul
   const message = addedInWords(result, how, language)
   const { added, settled } = settle(result, how)
   const isNew = result.status === 'done'
-  const action = result.status !== 'already' && offerFor({ base, language }, added, settled, how)
+  const action = !isPlainReplay(result) && offerFor({ base, language }, added, settled, how)
   const flash: Flash = {
     kind: result.status === 'again' ? 'info' : 'success',
     ...message,
@@ -61,6 +79,8 @@ export function tellAdded(request: FastifyRequest, json: ListJson, result: Resul
       message: textOf(translateFor(request), message),
       ...('version' in result && { version: result.version }),
       ids: idsIn(added),
+      rows: rowsIn(added, settled),
+      quantityDropped: added.again?.some(isQuantityDropped) ?? false,
       ...json.answeredBy(request)
     }
   }

@@ -1,12 +1,13 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
-import { notFound } from '../../errors.ts'
+import { badRequest, notFound } from '../../errors.ts'
 import { type AnyForm, type RawForm, typed } from '../../fields.ts'
-import { pageKey, refuseForm } from '../../http/actions.ts'
+import { pageKey, refuseButton, refuseForm } from '../../http/actions.ts'
 import { fieldsOf } from '../../http/forms.ts'
 import { languageOf, translateFor } from '../../http/language.ts'
 import { linkScope } from '../../http/link-scope.ts'
 import { guestDoor } from '../../http/list-door.ts'
 import { nothingWrong, respond, type Wrong } from '../../http/respond.ts'
+import { textOf } from '../../i18n/index.ts'
 import { newKey } from '../../keys.ts'
 import { quickForm } from '../../lists/item-schema.ts'
 import type { Carts } from '../../lists/items.ts'
@@ -42,6 +43,7 @@ export async function guestPage(
     const shown = (rows: readonly ShownRow[]) => rows.map(row => asShown(row, languageOf(request)))
     return reply.page('guest', {
       base: list.base,
+      version: view.list.version,
       name: view.list.name || translateFor(request)('guest.title'),
       isNamed: view.list.name !== '',
       mayWrite: list.role === 'writer',
@@ -83,6 +85,20 @@ export async function guestPage(
     pages.get('/p/:token', (request, reply) => show(request, reply, '', nothingWrong))
 
     const options = { compress: false, config: { form: guestForm, page: '/p/:token' } } as const
+    // The page's script sends each tick by itself.
+    pages.post('/p/:token/marcar', options, async (request, reply) => {
+      const goTo = request.list.base
+      const saved = await saveTicks(carts, request)
+      if (!saved) throw badRequest()
+      if (!('message' in saved)) return refuseButton(request, reply, saved.status, { goTo })
+      const { status, version, missing, message } = saved
+      return respond(request, reply, {
+        goTo,
+        flash: { kind: 'success', ...message },
+        json: { status, version, missing, message: textOf(translateFor(request), message) }
+      })
+    })
+
     pages.post('/p/:token', options, async (request, reply) => {
       const fields = fieldsOf(request)
       const entry = typed(fields, 'entry')

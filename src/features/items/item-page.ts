@@ -3,7 +3,7 @@ import { notFound } from '../../errors.ts'
 import { type AnyForm, type RawForm, typed } from '../../fields.ts'
 import { pageKey, refuseForm } from '../../http/actions.ts'
 import { fieldsOf } from '../../http/forms.ts'
-import { languageOf } from '../../http/language.ts'
+import { languageOf, translateFor } from '../../http/language.ts'
 import { nothingWrong, respond, type Wrong } from '../../http/respond.ts'
 import { newKey } from '../../keys.ts'
 import { suffices } from '../../lists/access.ts'
@@ -86,13 +86,18 @@ export function itemPage(
     })
   }
 
-  const idIn = ({ params }: FastifyRequest) => parseId((params as { item: string }).item)
   const find = async (request: FastifyRequest): Promise<FoundItem | undefined> => {
     const id = idIn(request)
     return id === undefined ? undefined : carts.find(request.db, request.list, id)
   }
   const itemRemoved = (request: FastifyRequest, reply: FastifyReply) =>
-    respondRemoved(history, request, reply, [idIn(request) ?? 0])
+    respondRemoved(
+      history,
+      request,
+      reply,
+      [idIn(request) ?? 0],
+      request.method === 'POST' ? { status: 'done', found: false } : undefined
+    )
 
   // What was typed before a login is in the query, as far as there was room for it.
   pages.get<{ Querystring: RawForm }>('/artigo/:item', async (request, reply) => {
@@ -112,7 +117,7 @@ export function itemPage(
 
   pages.post(
     '/artigo/:item',
-    { config: { form: sentForm, page: `${pages.prefix}/artigo/:item` } },
+    { config: { form: sentForm, page: `${pages.prefix}/artigo/:item`, idempotencyKey: keyOfEdit } },
     async (request, reply) => {
       const { list } = request
       const fields = fieldsOf(request)
@@ -131,22 +136,18 @@ export function itemPage(
       if (id === undefined) throw notFound()
 
       const before = entryForm.check(seenOf(fields))
-      const names = Object.keys(entryForm.fields) as FieldName[]
-      const changed = names.filter(name => {
-        if (typed(fields, `pick_${entryForm.fields[name].name}`) === 'theirs') return false
-        return !before.ok || before.value[name] !== checked.value[name]
-      })
+      const changed = findChangedFields(fields)
       if (changed.length === 0) {
         return respond(request, reply, {
           goTo: `${list.base}/`,
-          flash: { kind: 'info', key: 'flash.unchanged', params: { type: checked.value.type } }
+          flash: { kind: 'info', key: 'flash.unchanged', params: { type: checked.value.type } },
+          json: { status: 'done', message: translateFor(request)('flash.unchanged', { type: checked.value.type }) }
         })
       }
       const edits = Object.fromEntries(
         changed.map(name => [name, { value: checked.value[name], ...(before.ok ? { seen: before.value[name] } : {}) }])
       )
-      const key = pageKey(fields, 'edit', id, ...changed.map(name => checked.value[name]))
-      const result = await carts.edit(request.db, list, id, edits, key)
+      const result = await carts.edit(request.db, list, id, edits, keyOfEdit(request))
       if (result.status === 'notThere') return itemRemoved(request, reply)
       if (result.status === 'reused') {
         const item = await find(request)
@@ -181,6 +182,25 @@ export function itemPage(
       })
     }
   )
+}
+
+const idIn = ({ params }: FastifyRequest): number | undefined => parseId((params as { item: string }).item)
+
+/** The fields that the user changed, and did not give up after a conflict. None if the form is invalid. */
+function findChangedFields(fields: RawForm): FieldName[] {
+  const [before, after] = [entryForm.check(seenOf(fields)), entryForm.check(fields)]
+  if (!after.ok) return []
+  return (Object.keys(entryForm.fields) as FieldName[]).filter(name => {
+    if (typed(fields, `pick_${entryForm.fields[name].name}`) === 'theirs') return false
+    return !before.ok || before.value[name] !== after.value[name]
+  })
+}
+
+function keyOfEdit(request: FastifyRequest): string | undefined {
+  const fields = fieldsOf(request)
+  const checked = entryForm.check(fields)
+  if (!checked.ok) return undefined
+  return pageKey(fields, 'edit', idIn(request) ?? 0, ...findChangedFields(fields).map(name => checked.value[name]))
 }
 
 /** The values that were on the page, under the names of the fields. */

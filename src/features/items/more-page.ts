@@ -1,7 +1,7 @@
 import type { FastifyInstance } from 'fastify'
 import { badRequest } from '../../errors.ts'
 import { type AnyForm, typed } from '../../fields.ts'
-import { refuseButton } from '../../http/actions.ts'
+import { operationOf, refuseButton } from '../../http/actions.ts'
 import { fieldsOf } from '../../http/forms.ts'
 import { respond } from '../../http/respond.ts'
 import { parseIds } from '../../lists/ids.ts'
@@ -18,7 +18,10 @@ const moreForm: AnyForm = { ...rowForm, hidden: [...rowForm.hidden, OFFERS.field
 
 /** Handles a message's button that adds items: more of what is on the list, or the other reading of a line. */
 export function addOffered(pages: FastifyInstance, { carts, json }: { carts: Carts; json: ListJson }): void {
-  const options = { compress: false, config: { form: moreForm, page: `${pages.prefix}/` } } as const
+  const options = {
+    compress: false,
+    config: { form: moreForm, page: `${pages.prefix}/`, idempotencyKey: operationOf }
+  } as const
   pages.post(`/${OFFERS.page}`, options, async (request, reply) => {
     const { db, list } = request
     const fields = fieldsOf(request)

@@ -1,6 +1,6 @@
 import { Readable } from 'node:stream'
 import type { FastifyError, FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
-import { notFound, picturesAway } from '../../errors.ts'
+import { itemGone, notFound, picturesAway } from '../../errors.ts'
 import type { FieldError } from '../../field-error.ts'
 import { type RawForm, typed } from '../../fields.ts'
 import { FilesError } from '../../files/errors.ts'
@@ -39,7 +39,7 @@ export async function picturesPage(pages: FastifyInstance, { carts, pictures, ro
   const find = async (request: FastifyRequest): Promise<Item> => {
     const id = idIn(request)
     const item = id === undefined ? undefined : await carts.find(request.db, request.list, id)
-    if (!item) throw notFound()
+    if (!item) throw itemGone()
     return item
   }
 
@@ -112,38 +112,47 @@ export async function picturesPage(pages: FastifyInstance, { carts, pictures, ro
   }
 
   /** Shows the page again, with the reason why the file was not kept. */
-  const refuseFile = (reply: FastifyReply, item: Item, status: number, error: string, why: FieldError) =>
-    respond(reply.request, reply, { status, error, errors: { [FIELD]: why }, page: wrong => show(reply, item, wrong) })
+  const refuseFile = async (reply: FastifyReply, status: number, error: string, why: FieldError) => {
+    const item = await find(reply.request)
+    return respond(reply.request, reply, {
+      status,
+      error,
+      errors: { [FIELD]: why },
+      page: wrong => show(reply, item, wrong)
+    })
+  }
+  const idempotencyKey = (request: FastifyRequest) => pageKey(fieldsOf(request), 'picture', idIn(request) ?? 0)
 
   await pages.register(async senders => {
     uploads(senders, room)
     const options = {
-      config: { page: `${pages.prefix}/artigo/:item/fotografias?${NOT_KEPT}=1`, holdsFile: true }
+      config: { page: `${pages.prefix}/artigo/:item/fotografias?${NOT_KEPT}=1`, holdsFile: true, idempotencyKey }
     }
 
     senders.post('/artigo/:item/fotografias', { ...options, errorHandler: refuseTooLarge }, async (request, reply) => {
       const { db, list } = request
-      const item = await find(request)
-      const fields = fieldsOf(request)
-      const sent = fields[FIELD]
+      // The item is not looked up here, as a retry must be confirmed even if the item is gone by now.
+      const id = idIn(request)
+      if (id === undefined) throw notFound()
+      const sent = fieldsOf(request)[FIELD]
       const upload: Upload = isUpload(sent) ? sent : {}
-      if (upload.refused === 'busy') return refuseFile(reply, item, 503, 'pictures_busy', { key: 'picture.busy' })
-      if (!upload.bytes || upload.bytes.length === 0)
-        return refuseFile(reply, item, 400, 'invalid', { key: 'picture.none' })
+      if (upload.refused === 'busy') return refuseFile(reply, 503, 'pictures_busy', { key: 'picture.busy' })
+      if (!upload.bytes || upload.bytes.length === 0) return refuseFile(reply, 400, 'invalid', { key: 'picture.none' })
       let result: Awaited<ReturnType<Pictures['add']>>
       try {
-        result = await pictures.add(db, list, item.id, upload.bytes, pageKey(fields, 'picture', item.id))
+        result = await pictures.add(db, list, id, upload.bytes, idempotencyKey(request))
       } catch (error) {
         if (!(error instanceof FilesError)) throw error
         reply.header('retry-after', 5)
-        return refuseFile(reply, item, 503, `pictures_${error.problem}`, { key: problemText(error.problem) })
+        return refuseFile(reply, 503, `pictures_${error.problem}`, { key: problemText(error.problem) })
       }
       if (result.status === 'notTaken') {
-        return refuseFile(reply, item, 400, 'invalid', {
+        return refuseFile(reply, 400, 'invalid', {
           key: `picture.${result.why === 'empty' ? 'none' : result.why}`
         })
       }
       if (!('listId' in result)) {
+        const item = await find(request)
         return refuseForm(request, reply, result.status, {
           field: FIELD,
           page: wrong => show(reply, item, wrong),
@@ -153,7 +162,7 @@ export async function picturesPage(pages: FastifyInstance, { carts, pictures, ro
       const { status, version, isNew } = result
       const key = isNew ? 'flash.pictureAdded' : 'flash.pictureThere'
       return respond(request, reply, {
-        goTo: `${list.base}/artigo/${item.id}/fotografias`,
+        goTo: `${list.base}/artigo/${id}/fotografias`,
         flash: isNew ? { kind: 'success', key, undo: { path: `${list.base}/anular`, version } } : { kind: 'info', key },
         json: { status: isNew ? 'added' : status, version, message: translateFor(request)(key) }
       })
@@ -166,8 +175,7 @@ export async function picturesPage(pages: FastifyInstance, { carts, pictures, ro
     if (request.outage) throw request.outage
     // The hook that sets `request.list` has not run, because reading the body failed.
     request.list = await findList(request)
-    const item = await find(request)
-    return refuseFile(reply, item, 413, error.code, { key: 'picture.tooLarge', params: { max: MAX_SENT_MB } })
+    return refuseFile(reply, 413, error.code, { key: 'picture.tooLarge', params: { max: MAX_SENT_MB } })
   }
 }
 

@@ -57,7 +57,7 @@ export const guideTables: GuideTable[] = [
 
 /** The largest id: sessions and forms hold ids of 32 bits. */
 export const MAX_ID = 2_147_483_647
-const FEW_IDS = 1000
+export const FEW_IDS = 1000
 
 export const columnOf = (table: FoundTable, name: string): FoundColumn | undefined =>
   table.columns.find(column => column.name === name)
