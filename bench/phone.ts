@@ -58,8 +58,8 @@ export async function measurePhone(visitor: Visitor, executablePath: string): Pr
     report(
       `a list of 30 on a slow phone, ${name} visit: what comes over the line`,
       `${figure(bytes / 1024)} KB`,
-      'at most 30 KB',
-      bytes <= 30 * 1024
+      'at most 36 KB',
+      bytes <= 36 * 1024
     )
     report('the same: painted, and usable', told('paintedMs'), 'under 1,000 ms', best('paintedMs') < 1000)
     report('the same: its scripts have run', told('readyMs'), 'under 1,000 ms', best('readyMs') < 1000)

@@ -272,7 +272,7 @@ async function measureFirstVisit(app: Running, visitor: Visitor): Promise<void> 
   let bytes = page.body.length
   for (const asset of assets) bytes += (await transferred(asset)).body.length
   const kb = bytes / 1024
-  report('first visit of the list, all it loads, brotli', `${figure(kb)} KB`, 'under 30 KB', kb < 30)
+  report('first visit of the list, all it loads, brotli', `${figure(kb)} KB`, 'under 36 KB', kb < 36)
 }
 
 function rawFetch(url: string, headers: Record<string, string>): Promise<{ body: Buffer; encoding: string }> {

@@ -226,7 +226,7 @@ describe('the browser’s side', () => {
     ['app.ts', 'cluster.ts', 'shops.ts', 'pictures.ts', 'paper.ts', 'usual.ts', 'email.ts', 'guest.ts', 'worker.ts'],
     ['morph.ts', 'hints.ts', 'live.ts', 'earlier.ts'],
     ['elements', 'cluster'],
-    ['outbox'],
+    ['outbox', 'offline'],
     ['shared']
   ]
   const webFloorOf = (path: string) => webFloors.findIndex(parts => parts.includes(partOf(path)))

@@ -4,13 +4,14 @@ import './elements/toast-region.ts'
 import { restoreDraft } from './elements/draft.ts'
 import { ItemList } from './elements/item-list.ts'
 import { ListChanges } from './elements/list-changes.ts'
+import { reportSession } from './elements/notices.ts'
 import './elements/quantity-stepper.ts'
 import './elements/add-item.ts'
 import './elements/outbox-state.ts'
 import './elements/try-again.ts'
 import './elements/send-again.ts'
 import './outbox/leaving.ts'
-import { startOutbox } from './outbox/page.ts'
+import { isCachedPage, startOutbox } from './outbox/page.ts'
 import './shared/menus.ts'
 import './shared/times.ts'
 
@@ -40,7 +41,8 @@ if (list) {
       .then(async ({ watchLists, keepListsHere }) => {
         watchLists(
           () => list.number,
-          news => list.hear(news)
+          news => list.hear(news),
+          reportSession
         )
         await keepListsHere(() => Promise.all([fetchMorph(), fetchHints()]))
       })
@@ -51,7 +53,8 @@ if (list) {
 restoreDraft()
 const entry = document.querySelector<HTMLTextAreaElement>('#quick textarea')
 const fetchHints = (): Promise<Partial<typeof import('./hints.ts')>> => import('./hints.ts').catch(() => ({}))
-ListChanges.editing = fetchHints
+ListChanges.editing = ItemList.filtering = fetchHints
+if (list && isCachedPage()) void list.resumeCachedPage()
 entry?.addEventListener('focus', fetchHints, { once: true })
 const lookForText = () => {
   if (entry && (entry.value || entry === document.activeElement)) void fetchHints()

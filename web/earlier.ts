@@ -1,15 +1,15 @@
 // Loaded only if a page of release 0.3 left unsent changes in this tab's sessionStorage.
 
 import { newEntry } from './outbox/entry.ts'
-import { addEntry } from './outbox/storage.ts'
+import { EntryStore } from './outbox/storage.ts'
 
 const PREFIX = 'carrinho-kept-'
 
 /** Moves those changes, each a URL and a JSON body, into the outbox. */
 export async function takeOverEarlier(): Promise<void> {
+  const store = new EntryStore()
   for (const name of Object.keys(sessionStorage).filter(one => one.startsWith(PREFIX))) {
     const left = sessionStorage.getItem(name)
-    sessionStorage.removeItem(name)
     for (const { url, text, at } of parse(left)) {
       const { operation, ...body } = JSON.parse(text)
       const [, list = '', action = ''] = /^(.*)\/(\w+)$/.exec(url) ?? []
@@ -24,8 +24,9 @@ export async function takeOverEarlier(): Promise<void> {
         fields: Object.fromEntries(fields),
         name: ''
       })
-      await addEntry({ ...entry, key: operation, at })
+      await store.add({ ...entry, key: operation, at })
     }
+    if (store.volatile.length === 0) sessionStorage.removeItem(name)
   }
 }
 

@@ -78,7 +78,7 @@ describe('the list with a bad signal', suiteOptions, () => {
   test('a deletion whose answers got lost is done once, and shown as done when there is one', async t => {
     let isLosing = true
     const { port } = await tcpProxy(t, site.server.port, chunk =>
-      isLosing && chunk.toString().startsWith('POST /carrinho/apagar') ? 'lose' : undefined
+      isLosing && /^POST \S+\/apagar /.test(chunk.toString()) ? 'lose' : undefined
     )
     const { page, client } = await openList(t, site, {
       items: [{ tipo: 'Sal' }, { tipo: 'Pão' }],

@@ -94,7 +94,7 @@ export async function openPage(
     if (/^Failed to load resource: net::ERR_NETWORK_CHANGED/.test(message.text())) return
     // Said by Playwright.
     if (message.text() === 'Service Worker registration blocked by Playwright') return
-    if (losesConnections && /^Failed to load resource: net::/.test(message.text())) return
+    if (losesConnections && /^(Failed to load resource: net::|EventSource's response has)/.test(message.text())) return
     problems.push(`console: ${message.text()}`)
   })
   context.on('weberror', error => problems.push(`script: ${error.error()}`))
@@ -124,8 +124,14 @@ export async function openList(
   const client = await signedIn(t, site.server)
   for (const item of items) await client.addItem(item)
   const page = await openPage(t, site, { as: client, ...rest })
-  await page.goto('/carrinho/')
+  if (rest.isDeaf || rest.javaScriptEnabled === false) await page.goto('/carrinho/')
+  else await openStreaming(page, '/carrinho/')
   return { page, client }
+}
+
+/** Opens a list and waits for its stream. One that opens after the session has ended shows a notice, which moves the rows. */
+export async function openStreaming(page: Page, path: string): Promise<void> {
+  await Promise.all([page.waitForResponse('**/eventos'), page.goto(path)])
 }
 
 interface TypedItem {

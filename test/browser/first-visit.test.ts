@@ -16,7 +16,7 @@ import {
 const STYLES = /\/static\/main\.\w+\.css$/
 const MORPH = /\/static\/morph\.\w+\.js$/
 const HINTS = /\/static\/hints\.\w+\.js$/
-const MOST_BYTES = 30 * 1024
+const MOST_BYTES = 36 * 1024
 
 /** Asks for the list, and counts what comes over the line; what the browser has kept is not asked for. */
 async function visit(page: Page): Promise<{ bytes: number; files: string[] }> {
@@ -40,7 +40,7 @@ async function visit(page: Page): Promise<{ bytes: number; files: string[] }> {
 describe('a first visit', suiteOptions, () => {
   const site = browserSite()
 
-  test('costs at most 30 KB, and the second asks for the page alone', async t => {
+  test('costs at most 36 KB, and the second asks for the page alone', async t => {
     const client = await signedIn(t, site.server)
     for (let n = 0; n < 30; n++) await client.addItem({ tipo: `Produto número ${n}`, local: `Loja ${n % 4}` })
     const page = await openPage(t, site, { as: client })

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
+import { httpProxy } from '../helper/http-proxy.ts'
 import { invite } from '../helper/invitations.ts'
 import { signedIn } from '../helper.ts'
 import {
@@ -10,14 +11,17 @@ import {
   openPage,
   say,
   seeFocus,
+  seeSaved,
+  seeSent,
   suiteOptions,
   tickBox
 } from './browser.ts'
+import { notice, seeWaiting } from './outbox.ts'
 
 describe('a list that a guest has open', suiteOptions, () => {
   const site = browserSite()
 
-  test('shows what others do, keeps what the guest has ticked, and ends with its link', async t => {
+  test('shows what others do, keeps what the guest has typed, and ends with its link', async t => {
     const ana = await signedIn(t, site.server)
     for (const tipo of ['Leite', 'Pão', 'Sal']) await ana.addItem({ tipo })
     const link = await invite(ana, { guest: '1' })
@@ -33,11 +37,10 @@ describe('a list that a guest has open', suiteOptions, () => {
     await tickBox(page, 'Chá').waitFor()
     await page.locator('.done').getByText('Sal', { exact: true }).waitFor()
     for (const type of [/Chá/, /Sal/]) assert.match(await said(), type)
-    assert.ok(await tickBox(page, 'Leite').isChecked(), 'what is not saved yet is still ticked')
+    assert.ok(await tickBox(page, 'Leite').isChecked(), 'the guest’s own tick stays')
     await seeFocus(tickBox(page, 'Leite'))
     assert.equal(await page.getByLabel(say('quick.label')).inputValue(), 'ov')
 
-    await page.getByRole('button', { name: say('list.save') }).tap()
     await page.locator('.done').getByText('Leite', { exact: true }).waitFor()
     assert.deepEqual((await ana.items()).flatMap(item => ('done' in item && item.done ? [item.tipo] : [])).sort(), [
       'Leite',
@@ -48,6 +51,46 @@ describe('a list that a guest has open', suiteOptions, () => {
     const [, id = ''] = /revogar">.*?name="id" value="([\w-]+)"/s.exec(ana.page) ?? []
     assert.equal((await ana.post('/carrinho/partilhar/revogar', { id })).status, 303)
     await page.getByText(say('linkClosed.title')).waitFor()
+  })
+
+  test('saves each tick, retries one that fails across a reload, and reports one that cannot be done', async t => {
+    const ana = await signedIn(t, site.server)
+    for (const tipo of ['Leite', 'Pão', 'Sal']) await ana.addItem({ tipo })
+    const proxy = await httpProxy(t, site.server.port)
+    const page = await openPage(t, site, { baseURL: proxy.url, losesConnections: true })
+    await page.goto(await invite(ana, { guest: '1' }))
+    assert.equal(await page.getByRole('button', { name: say('list.save') }).count(), 0)
+    await tickBox(page, 'Leite').check()
+    await seeSaved(ana, ['✓ 5 Leite', '5 Pão', '5 Sal'])
+
+    proxy.intercept(({ url }) => (/\/(marcar|eventos)$/.test(String(url)) ? 'drop' : undefined))
+    for (const name of ['Pão', 'Sal']) await tickBox(page, name).check()
+    await seeWaiting(page, 2)
+    await page.reload()
+    await seeWaiting(page, 2)
+    assert.ok(await tickBox(page, 'Pão').isChecked())
+    await ana.postJson('/apagar_artigo', { id: (await ana.items()).find(({ tipo }) => tipo === 'Sal')?.id })
+    proxy.intercept()
+    await seeSent(page, 2, 1)
+    await notice(page, 'Sal').waitFor()
+    await seeSaved(ana, ['✓ 5 Leite', '✓ 5 Pão'])
+  })
+
+  test('adds without repeating a tick that somebody has taken back', async t => {
+    const ana = await signedIn(t, site.server)
+    await ana.addItem({ tipo: 'Leite' })
+    const page = await openPage(t, site, { losesConnections: true })
+    const link = await invite(ana, { guest: '1' })
+    await page.goto(link)
+    await page.route(`**${link}`, route =>
+      route.request().resourceType() === 'fetch' ? route.abort() : route.continue()
+    )
+    await tickBox(page, 'Leite').check()
+    await seeSaved(ana, ['✓ 5 Leite'])
+    await ana.postJson('/carrinho/marcar', { done: [], open: [(await ana.items())[0]?.id] })
+    await page.getByLabel(say('quick.label')).fill('ovos')
+    await page.keyboard.press('Enter')
+    await seeSaved(ana, ['5 Leite', '1 ovos'])
   })
 
   test('has its button that saves below the last row, and no half of a row beside it, as the list of a member', async t => {

@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict'
 import { describe, type TestContext, test } from 'node:test'
-import type { Page } from 'playwright-core'
 import { join } from '../helper/invitations.ts'
 import { eventually, photo, signedIn, tcpProxy } from '../helper.ts'
 import {
@@ -11,7 +10,6 @@ import {
   logOut,
   openList,
   pressInPanel,
-  quickButton,
   quickField,
   removeItem,
   say,
@@ -22,40 +20,7 @@ import {
   suiteOptions,
   tickBox
 } from './browser.ts'
-
-const items = ['Sal', 'Pão', 'Leite', 'Ovos'].map(tipo => ({ tipo }))
-
-/** Waits until the worker behind the pages has kept the list, and what it needs. */
-const seeKept = (page: Page): Promise<void> =>
-  eventually(async () => {
-    const kept = (await page.evaluate(`(async () => {
-      const names = []
-      for (const name of await caches.keys())
-        for (const { url } of await (await caches.open(name)).keys()) names.push(new URL(url).pathname)
-      return names
-    })()`)) as string[]
-    for (const part of [/^\/carrinho\/$/, /^\/sem-ligacao$/, /\/app\./, /\/main\./, /\/morph\./, /\/hints\./])
-      assert.ok(
-        kept.some(name => part.test(name)),
-        `${part} is not among ${kept}`
-      )
-  })
-
-/** Opens the list as the browser kept it. */
-async function openSaved(page: Page): Promise<void> {
-  await page.goto('/carrinho/')
-  await page.getByText(say('list.js.savedAt', { time: '' }).slice(0, 20)).waitFor()
-  // That moved the rows, and a tap on one that has just moved does nothing.
-  await page.waitForTimeout(500)
-}
-
-const add = async (page: Page, text: string): Promise<void> => {
-  await quickField(page).fill(text)
-  await quickButton(page).click()
-}
-
-const seeWaiting = (page: Page, count: number): Promise<void> =>
-  page.locator('outbox-state').getByText(say('list.js.unsentCount', { count })).waitFor()
+import { add, items, openCached, seeCached, seeWaiting } from './outbox.ts'
 
 describe('without a signal', suiteOptions, () => {
   const site = browserSite()
@@ -69,7 +34,7 @@ describe('without a signal', suiteOptions, () => {
       serviceWorkers: 'allow' as const
     }
     const opened = await openList(t, site, { items, ...options })
-    await seeKept(opened.page)
+    await seeCached(opened.page)
     return { ...opened, way }
   }
 
@@ -79,7 +44,7 @@ describe('without a signal', suiteOptions, () => {
     const context = page.context()
     await page.close()
     const phone = await context.newPage()
-    await openSaved(phone)
+    await openCached(phone)
     await tickBox(phone, 'Leite').click()
     await pressInPanel(phone, 'Ovos', 'list.more')
     await removeItem(phone, 'Sal')
@@ -95,7 +60,7 @@ describe('without a signal', suiteOptions, () => {
     await seeWaiting(again, 5)
     assert.equal(await tickBox(again, 'Leite').isChecked(), true)
     assert.equal(await tickBox(again, 'pilhas').isChecked(), true)
-    assert.deepEqual(await again.locator('.unsent .i').allTextContents(), ['arroz', 'pilhas'])
+    assert.deepEqual(await again.locator('.waits[data-item*="_"] .i').allTextContents(), ['arroz', 'pilhas'])
 
     await way.restore()
     await seeSent(again, 5)
@@ -278,7 +243,7 @@ describe('without a signal', suiteOptions, () => {
       }
     })()`)
     await way.cut()
-    await openSaved(page)
+    await openCached(page)
     await tickBox(page, 'Leite').click()
     await seeWaiting(page, 1)
     assert.equal(await page.locator('script[src*="EARLIER1"]').count(), 1)
@@ -294,9 +259,9 @@ describe('without a signal', suiteOptions, () => {
     await page.evaluate('caches.keys().then(names => Promise.all(names.map(name => caches.delete(name))))')
     const devTools = await page.context().newCDPSession(page)
     await Promise.all([page.waitForEvent('load'), devTools.send('Page.reload', { ignoreCache: true })])
-    await seeKept(page)
+    await seeCached(page)
     await way.cut()
-    await openSaved(page)
+    await openCached(page)
   })
 
   test('of a long list the further pages open, too', async t => {
@@ -337,12 +302,14 @@ describe('without a signal', suiteOptions, () => {
     await tickBox(page, 'Leite').click()
     await tickBox(page, 'Pão').click()
     await seeWaiting(page, 2)
-    await tickBox(other, 'Pão').click()
-    await eventually(async () => assert.equal(await tickBox(other, 'Leite').isChecked(), true))
+    await seeWaiting(other, 2)
+    assert.equal(await tickBox(other, 'Leite').isChecked(), true)
+    await tickBox(other, 'Pão').uncheck()
+    await seeWaiting(page, 3)
     await other.close()
     await page.context().setOffline(false)
     await seeNothingWaits(page)
-    await seeSaved(client, ['5 Ovos', '5 Sal', '✓ 5 Leite', '✓ 5 Pão'])
+    await seeSaved(client, ['5 Ovos', '5 Sal', '✓ 5 Leite', '5 Pão'])
   })
 
   test('takes no more than it can keep, and says so', async t => {
@@ -374,7 +341,7 @@ describe('without a signal', suiteOptions, () => {
     await logOut(page)
     await logIn(page, other.account)
     await seeList(page, ['5 Chá Mercado'])
-    await seeKept(page)
+    await seeCached(page)
     await way.cut()
     await page.goto('/carrinho/')
     await seeList(page, ['5 Chá Mercado'])

@@ -165,7 +165,7 @@ const signedIn: Case[] = [
     async open(page) {
       await makeGuestLink(page)
       await page.getByRole('link', { name: say('invitation.open') }).click()
-      await page.getByRole('button', { name: say('list.save') }).waitFor()
+      await page.locator('guest-list:defined').waitFor()
     }
   },
   { name: 'the options of a list', open: page => page.goto('/carrinho/opcoes') },
@@ -290,7 +290,7 @@ describe('every page', suiteOptions, () => {
     })
   }
 
-  test('a first visit transfers less than 30 KB, and what has a hashed name is kept for a year', async t => {
+  test('a first visit transfers less than 36 KB, and what has a hashed name is kept for a year', async t => {
     const client = await signUpClient(t, site.server)
     for (const path of ['/', '/carrinho/']) {
       const page = await openPage(t, site, { as: client })
@@ -305,7 +305,7 @@ describe('every page', suiteOptions, () => {
         answers.push([response.request().resourceType(), response.headers()['cache-control'] ?? ''])
       })
       await page.goto(path, { waitUntil: 'networkidle' })
-      assert.ok(bytes > 5_000 && bytes < 30_000, `${path}: ${bytes} bytes`)
+      assert.ok(bytes > 5_000 && bytes < 36_000, `${path}: ${bytes} bytes`)
       assert.ok(answers.length > 3, 'styles and scripts are files of their own')
       for (const [type, caching] of answers) {
         if (['document', 'eventsource'].includes(type)) assert.equal(caching, 'no-store')

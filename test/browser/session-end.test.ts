@@ -7,6 +7,7 @@ import {
   forgetSession,
   logOut,
   openList,
+  openStreaming,
   pressInPanel,
   quickButton,
   quickField,
@@ -73,7 +74,7 @@ describe('a session that ends while the list is open', suiteOptions, () => {
     const held: Route[] = []
     let isHolding = true
     // Also its looks at the list, which would find the session ended before all of this is tapped.
-    await page.route('**/carrinho/**', route => (isHolding ? void held.push(route) : route.continue()))
+    await page.route(/\/(carrinho|listas)\//, route => (isHolding ? void held.push(route) : route.continue()))
     await tickBox(page, 'Leite').click()
     await tickBox(page, 'Pão').click()
     await pressInPanel(page, 'Sal', 'list.more')
@@ -112,7 +113,7 @@ describe('a session that ends while the list is open', suiteOptions, () => {
     await page.getByText(say('list.js.ticked', { type: 'Chá' })).waitFor()
     assert.deepEqual(
       asked.map(url => new URL(url).pathname),
-      ['/carrinho/marcar'],
+      [`/listas/${await page.locator('item-list').getAttribute('list')}/marcar`],
       'its own tick alone'
     )
     await forgetSession(page)
@@ -158,7 +159,7 @@ describe('a session that ends while the list is open', suiteOptions, () => {
     const { page } = await openList(t, site, { items })
     const other = await signedIn(t, site.server)
     await other.addItem({ tipo: 'Chá' })
-    await page.route('**/carrinho/marcar', () => {})
+    await page.route('**/marcar', () => {})
     // Tapped first: a page whose stream opens after the other's login has no such item any more.
     await tickBox(page, 'Leite').click()
     await becomes(page, other)
@@ -198,10 +199,10 @@ describe('a session that ends while the list is open', suiteOptions, () => {
       const fails = `() => { throw new DOMException('no', 'QuotaExceededError') }`
       await page.addInitScript(
         storage === 'full'
-          ? `IDBObjectStore.prototype.add = ${fails}`
+          ? `IDBObjectStore.prototype.add = IDBObjectStore.prototype.put = ${fails}`
           : `Object.defineProperty(window, 'indexedDB', { get: ${fails} })`
       )
-      await page.reload()
+      await openStreaming(page, '/carrinho/')
       await client.logout()
       await tickBox(page, 'Leite').click()
       await page.waitForURL('**/login?kept=0&next=*')
@@ -245,7 +246,7 @@ describe('a session that ends while the list is open', suiteOptions, () => {
     const { page, client } = await openList(t, site, { items })
     const held: Route[] = []
     let isHolding = true
-    await page.route('**/carrinho/marcar', route => (isHolding ? void held.push(route) : route.continue()))
+    await page.route('**/marcar', route => (isHolding ? void held.push(route) : route.continue()))
     await tickBox(page, 'Leite').click()
     await tickBox(page, 'Pão').click()
     await tickBox(page, 'Pão').click()
@@ -267,12 +268,12 @@ describe('a session that ends while the list is open', suiteOptions, () => {
   test('is no different from a page that is left before there is an answer', async t => {
     const { page, client } = await openList(t, site, { items })
     const held: Route[] = []
-    await page.route('**/carrinho/marcar', route => void held.push(route))
+    await page.route('**/marcar', route => void held.push(route))
     await tickBox(page, 'Leite').click()
     await eventually(async () => assert.ok(held.length > 0))
     await tickBox(page, 'Leite').click()
     await tickBox(page, 'Pão').click()
-    await page.unroute('**/carrinho/marcar')
+    await page.unroute('**/marcar')
     await page.goto('/servidor')
     await seeSaved(client, ['5 Leite', '5 Ovos', '5 Sal', '✓ 5 Pão'])
     await page.goto('/carrinho/')

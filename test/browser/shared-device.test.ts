@@ -46,7 +46,7 @@ describe('a browser that two people use', suiteOptions, () => {
     const note = async (request: Request) => {
       const answer = await request.response().catch(() => null)
       const path = new URL(request.url()).pathname
-      if (request.method() === 'POST' && path.startsWith('/carrinho') && answer)
+      if (request.method() === 'POST' && path.startsWith('/listas/') && answer)
         written.push({ account: request.headers()['x-account'], path, status: answer.status() })
     }
     page.context().on('requestfinished', request => void note(request))
@@ -146,28 +146,28 @@ describe('a browser that two people use', suiteOptions, () => {
 
   test('keeps them where one went to another page of the site meanwhile', async t => {
     const { page, ana, bea, otherTab } = await open(t)
-    await page.route('**/carrinho/marcar', route => route.abort())
+    await page.route('**/marcar', route => route.abort())
     await tickBox(page, 'Leite').click()
     await page.getByText(say('list.js.waiting', { type: 'Leite' })).waitFor()
     await page.goto('/servidor')
     const tab = await otherTab()
     await tab.context().clearCookies()
     await beaComesAndGoes(tab, bea)
-    await page.unroute('**/carrinho/marcar')
+    await page.unroute('**/marcar')
     await logIn(page, ana.account)
     await anaFindsHerTicks(page, ana, bea)
   })
 
   test('keeps one’s own through one’s own log-out, where nothing answers them', async t => {
     const { page, ana, bea } = await open(t)
-    await page.route('**/carrinho/marcar', route => route.abort())
+    await page.route('**/marcar', route => route.abort())
     await tickBox(page, 'Leite').click()
     await page.getByText(say('list.js.waiting', { type: 'Leite' })).waitFor()
     await pressLogOut(page)
     await page.getByText(say('logout.waiting')).waitFor()
     await page.getByRole('button', { name: say('account.logout') }).click()
     await page.waitForURL('**/')
-    await page.unroute('**/carrinho/marcar')
+    await page.unroute('**/marcar')
     await beaComesAndGoes(page, bea)
     await logIn(page, ana.account)
     await anaFindsHerTicks(page, ana, bea)

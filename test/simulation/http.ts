@@ -16,7 +16,8 @@ export function createRequest(url: string, options: Partial<HttpRequest> = {}): 
 
 /** The part of `Response` that the client uses. Node's own cannot report a redirect that it did not follow itself. */
 export class HttpResponse {
-  readonly body: string
+  /** Not called `body`, which is a stream in a real response. */
+  readonly content: string
   readonly status: number
   readonly headers: Headers
   url = ''
@@ -26,7 +27,7 @@ export class HttpResponse {
   location?: string
 
   constructor(body = '', { status = 200, headers }: { status?: number; headers?: HeadersInit } = {}) {
-    this.body = body
+    this.content = body
     this.status = status
     this.headers = new Headers(headers)
     if (status >= 300 && status < 400) this.location = this.headers.get('location') ?? undefined
@@ -45,7 +46,7 @@ export class HttpResponse {
   }
 
   async text(): Promise<string> {
-    return this.body
+    return this.content
   }
 
   clone(): HttpResponse {

@@ -2,7 +2,7 @@ import type { Device } from './browser/device.ts'
 import type { Page } from './browser/page.ts'
 import type { Clock } from './clock.ts'
 import type { Row } from './screen.ts'
-import type { Site, StoredChange } from './site.ts'
+import type { Site, StoredChange, StoredItem } from './site.ts'
 import type { Tap, User } from './steps.ts'
 
 export type Invariant =
@@ -73,6 +73,13 @@ export interface Action extends Intent {
 
 export const isSameSender = (a: Action, b: Action): boolean => a.device === b.device && a.user === b.user
 
+/** Additions and unsent rows find their item by its name. */
+function isSameItem(a: Action, b: Action): boolean {
+  const hasIds = ({ items }: Action) => items.length > 0 && items.every(Boolean)
+  if (hasIds(a) && hasIds(b)) return a.items.some(item => b.items.includes(item))
+  return a.names.some(name => b.names.includes(name))
+}
+
 /** Records each action, follows it through the server, and checks the invariants that concern the server's data. */
 export class Ledger {
   readonly actions: Action[] = []
@@ -113,13 +120,15 @@ export class Ledger {
   dismiss(keys: readonly string[]): void {
     for (const action of keys.flatMap(key => this.find(key) ?? [])) {
       action.isDismissed = true
-      if (!action.change) this.dismiss(this.actions.filter(({ parent }) => parent === action).map(({ key }) => key))
+      if (action.confirmedAt === undefined)
+        this.dismiss(this.actions.filter(({ parent }) => parent === action).map(({ key }) => key))
     }
   }
 
   /** Notes what a request committed. `action` is undefined for requests of others. */
   observe(changes: readonly StoredChange[], action: Action | undefined): void {
-    const [change] = changes
+    // Undoing a move changes two lists.
+    const change = changes.find(({ listId }) => listId === action?.listId) ?? changes[0]
     if (action && change) {
       this.checkOnce(action)
       this.checkTarget(action, change)
@@ -173,13 +182,20 @@ export class Ledger {
     if (this.actions.some(other => other.parent === action && withdraws(other))) return true
     const { kind, parent, names } = action
     if (!parent || !withdraws(action)) return false
-    if (kind === 'undo') return !parent.change
-    return !parent.change?.detail.items.some(({ id }) => this.items.get(id)?.name === names[0])
+    if (kind === 'undo') return !parent.change?.detail.items.length
+    const putOnList = parent.change?.detail.items.filter(({ after }) => after?.doneAt === null)
+    return !putOnList?.some(({ id }) => this.items.get(id)?.name === names[0])
   }
 
   private hasEffect({ kind, lines = [], listId, change, rows }: Action): boolean {
     const changed = change?.detail.items ?? []
-    if (kind === 'clear') return changed.filter(({ after }) => after === null).length === rows.length
+    if (kind === 'clear' || (kind === 'delete' && !change)) {
+      // Somebody else may have taken the items off the list first.
+      const left = this.site.items().filter(item => item.listId === listId)
+      const isMeant = (item: StoredItem) =>
+        rows.some(({ id, name }) => (id.includes('_') ? name === item.name : id === String(item.id)))
+      return !left.some(isMeant)
+    }
     if (kind !== 'add') return changed.length > 0
     const open = this.site.items().filter(item => !item.isTicked && (listId === 0 || item.listId === listId))
     return lines.every(line =>
@@ -219,7 +235,7 @@ export class Ledger {
         !other.mayOvertake &&
         isSameSender(other, action) &&
         other.listId === action.listId &&
-        other.names.some(name => action.names.includes(name)) &&
+        isSameItem(other, action) &&
         (other.page === action.page || this.wasStoredInTime(action, other))
     )
     if (overtaker) this.report('order', `${action.description}: applied after the later ${overtaker.description}`)

@@ -89,7 +89,8 @@ export class Observer {
   private checkSavedCount(device: Device, page: Page, record: PageRecord): void {
     const count = screen.readSavedCount(page)
     if (count === undefined) return
-    const since = (page.startedAt ?? 0) - 1_000
+    // While the storage fails, another tab or the worker may hold a confirmation in memory for a long time.
+    const since = this.storageFaultAt.has(device) ? 1 : (page.startedAt ?? 0) - 1_000
     const confirmed = this.ledger.actions.filter(
       action => action.device === device && (action.confirmedAt ?? 0) >= since && !record.credited.has(action)
     )

@@ -42,8 +42,8 @@ export class Others {
   }
 
   async invite(listId: number, user: User): Promise<void> {
-    const { body } = await this.post(this.getOwner(listId), `/listas/${listId}/partilhar`, { role: 'writer' })
-    const [link] = /\/convite\/[\w-]+/.exec(body) ?? []
+    const { content } = await this.post(this.getOwner(listId), `/listas/${listId}/partilhar`, { role: 'writer' })
+    const [link] = /\/convite\/[\w-]+/.exec(content) ?? []
     if (link) await this.post(user, link)
   }
 
@@ -87,7 +87,7 @@ export class Others {
   private async send(jar: CookieJar, path: string, fields: object, userAgent: string): Promise<HttpResponse> {
     const page = await this.site.handle(createRequest('/servidor'), jar.header, userAgent)
     jar.store(page)
-    const [, token = ''] = /name="csrf_token" value="([^"]+)"/.exec(page.body) ?? []
+    const [, token = ''] = /name="csrf_token" value="([^"]+)"/.exec(page.content) ?? []
     const body = new URLSearchParams({ ...fields, csrf_token: token })
     const headers = new Headers({ accept: 'text/html' })
     const response = await this.site.handle(

@@ -2,6 +2,7 @@
 
 import { translator } from '../../src/i18n/index.ts'
 import type { Page } from './browser/page.ts'
+import { NAMES } from './steps.ts'
 
 export const say = translator('en')
 
@@ -25,7 +26,8 @@ export const readRows = ({ document }: Page): Row[] =>
   Array.from(document.querySelectorAll('item-list li[data-item]:not(.going)'), element => ({
     element,
     id: element.getAttribute('data-item') ?? '',
-    name: element.querySelector('.i')?.textContent ?? '',
+    // Without the line parser, an unsent row shows its whole line.
+    name: NAMES.find(name => element.querySelector('.i')?.textContent?.includes(name)) ?? '',
     quantity: Number.parseInt(element.querySelector(':scope > .n')?.textContent ?? '1', 10),
     isTicked: element.querySelector<HTMLInputElement>('input[name="done"]')?.checked === true
   }))

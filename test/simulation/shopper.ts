@@ -127,10 +127,10 @@ export class Shopper {
     const actions = keys.flatMap(key => ledger.find(key) ?? [])
     const label = button.textContent ?? ''
     const description = `press "${label}" for ${actions.map(action => action.description).join(', ')}`
-    if (label === 'Send anyway') {
+    if (label === screen.say('list.js.sendAnyway')) {
       for (const action of ledger.actions) action.mayOvertake ||= action.page === this.page
       overtakingPages.add(this.page)
-    } else if (label !== screen.say('list.js.send') && label !== 'Retry') ledger.dismiss(keys)
+    } else if (label !== screen.say('list.js.send') && label !== screen.say('list.js.retry')) ledger.dismiss(keys)
     const [first] = actions
     const details = { description, names: actions.flatMap(({ names }) => names), rows: [] }
     await this.perform({ kind: 'accept offer', ...details }, () => button.click(), first?.listId)

@@ -81,8 +81,11 @@ async function recover(world: World): Promise<void> {
     let hasSent = false
     for (const device of devices) {
       const { page } = device.activeTab
-      const [button] = page ? screen.findButtons(page, screen.say('list.js.send')) : []
-      if (await createShopper(world, device, 'at the end')?.decide(button)) hasSent = true
+      const buttons = page
+        ? (['list.js.send', 'list.js.retry'] as const).flatMap(key => screen.findButtons(page, screen.say(key)))
+        : []
+      for (const button of buttons) await createShopper(world, device, 'at the end')?.decide(button)
+      hasSent ||= buttons.length > 0
     }
     if (hasSent) await world.wait(RECOVERY_MS)
     for (const { activeTab } of devices) {

@@ -94,10 +94,10 @@ export class World {
       this.writeCount += 1
     }
     const response = await responding
-    const mustRetry = response.status === 401 || response.body.includes('"error":"csrf"')
+    const mustRetry = response.status === 401 || response.content.includes('"error":"csrf"')
     if (action && !isReplay && !mustRetry) ledger.judge(action)
     const isConfirmation = action?.isFulfilled && !mustRetry
-    const detail = request.method === 'POST' ? ` ${request.body} → ${response.body.slice(0, 300)}` : ''
+    const detail = request.method === 'POST' ? ` ${request.body} → ${response.content.slice(0, 300)}` : ''
     this.onRequest(`${deviceName}: ${response.status} ${request.method} ${new URL(request.url).pathname}${detail}`)
     return {
       response,

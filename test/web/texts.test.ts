@@ -15,7 +15,7 @@ const saidIn = (folder: string): string[] =>
 
 /** What a page's template hands its scripts. */
 const handedBy = (view: string): string[] => {
-  const [, starts = ''] = /scriptTexts\(\[(.*?)\]/.exec(read(`views/${view}.njk`)) ?? []
+  const [, starts = ''] = /scriptTexts\(\[(.*?)\]/s.exec(read(`views/${view}.njk`)) ?? []
   return Object.keys(JSON.parse(scriptTexts(translator('pt'))(starts.match(/[\w.]+/g) ?? [])))
 }
 

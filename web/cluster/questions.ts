@@ -1,13 +1,13 @@
 // Asks `/whoami` four times a second without waiting for earlier answers.
 
-import { askOnce, readJson } from '../shared/ask.ts'
+import { readJson, requestSite } from '../shared/request.ts'
 
 const everyMs = 250
 /**
  * At most five are on their way at once: a browser opens six connections to a host, and a question that waited for one
  * would measure the browser. It is longer than the second after which a web server says that its database is silent.
  */
-const withinMs = 1_250
+const timeoutMs = 1_250
 /** A timer as late as this means that the browser slept or was busy: what it measured then is not the cluster's. */
 const asleepMs = 750
 
@@ -30,12 +30,12 @@ export interface Question {
 }
 
 async function askIdentity(): Promise<Identity | undefined> {
-  const answer = await askOnce('/whoami', {
+  const answer = await requestSite('/whoami', {
     cache: 'no-store',
     // Without cookies, browsers use connections of their own for it, so that the ledger's requests are in nobody's way.
     credentials: 'omit',
     headers: { accept: 'application/json' },
-    withinMs
+    timeoutMs
   })
   if (!answer?.ok) return undefined
   const { server, database } = readJson(answer) as { server?: string; database?: { node?: string | null } }

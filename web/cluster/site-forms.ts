@@ -1,10 +1,14 @@
 // The site's own forms, as a browser without scripts would use them: read from their page, and sent.
 
 import { fieldsOf } from '../shared/account.ts'
-import { type Answer, askOnce, readJson } from '../shared/ask.ts'
 import { parsePage } from '../shared/dom.ts'
+import { isSignedOut, readJson, requestSite, type TextResponse } from '../shared/request.ts'
 
-const once = { cache: 'no-store', withinMs: 3_000 } as const
+const once = { cache: 'no-store', timeoutMs: 3_000 } as const
+
+interface Answer extends TextResponse {
+  isSignedOut: boolean
+}
 
 export interface JsonAnswer extends Answer {
   json: Record<string, unknown>
@@ -12,8 +16,8 @@ export interface JsonAnswer extends Answer {
 
 /** Undefined when the site is away, or failed at it: then it is not known whether the request was carried out. */
 async function tryOnce(url: string, options: RequestInit): Promise<Answer | undefined> {
-  const answer = await askOnce(url, { ...once, ...options })
-  return answer && answer.status < 500 ? answer : undefined
+  const response = await requestSite(url, { ...once, ...options })
+  return response && response.status < 500 ? { ...response, isSignedOut: isSignedOut(response) } : undefined
 }
 
 async function askJson(url: string, options: RequestInit = {}): Promise<JsonAnswer | undefined> {

@@ -1,7 +1,7 @@
 // Writes on a list of its own, through the site's forms, and compares what was acknowledged with what the list holds.
 // One request at a time, as one person would.
 
-import { sleep } from '../shared/ask.ts'
+import { sleep } from '../shared/request.ts'
 import { say } from '../shared/texts.ts'
 import type { Fault } from './fault-list.ts'
 import {

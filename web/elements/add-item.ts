@@ -1,11 +1,11 @@
-import { type NewRow, newEntry } from '../outbox/entry.ts'
+import { type Entry, findTextError, type NewRow, newEntry, versionOf } from '../outbox/entry.ts'
 import { outbox } from '../outbox/page.ts'
 import { fieldsOf } from '../shared/account.ts'
 import { isComposing } from '../shared/composing.ts'
 import { get, make } from '../shared/dom.ts'
 import { say } from '../shared/texts.ts'
 import type { ItemList } from './item-list.ts'
-import type { Offered } from './list-changes.ts'
+import type { Offer } from './list-changes.ts'
 import { toast } from './toast-region.ts'
 
 /** After this long, the form shows that it is still sending. */
@@ -79,23 +79,22 @@ class AddItem extends HTMLElement {
       this.setSending(false)
     }
     let isSafe = false
-    const outcome = await outbox.note(entry, () => {
+    const settled = await outbox.enqueue(entry, () => {
       // The outbox has the entry, so the field is free for the next one.
       isSafe = true
       goOn()
       this.empty()
-      list.changes.tellWaiting(entry)
+      list.changes.reportWaiting(entry)
     })
     if (!isSafe) goOn()
-    if (!outcome || outcome.ok) {
-      if (!isSafe) this.empty()
-      return outcome ? this.tell(list, outcome.json) : list.refresh()
+    const error = settled?.outcome && settled.refusal === undefined && findTextError(settled.outcome)
+    if (error) {
+      this.showState('')
+      return this.showError(error)
     }
-    if (isSafe) return
-    const { json } = outcome
-    const { entry: error = '' } = (json.fields ?? {}) as Record<string, string>
-    this.showError(error)
-    this.showState(error ? '' : String(json.message ?? say('list.js.failed')), true)
+    if (!isSafe) this.empty()
+    if (settled) this.report(list, settled)
+    await list.refresh(true)
   }
 
   private empty(): void {
@@ -106,15 +105,20 @@ class AddItem extends HTMLElement {
     this.dispatchEvent(new CustomEvent('item-added', { bubbles: true }))
   }
 
-  private async tell(list: ItemList, { message, version, action }: Record<string, unknown>): Promise<void> {
-    const offered = action as Offered | undefined
+  private report(list: ItemList, entry: Entry): void {
+    const { changes } = list
+    list.noteOwn(entry)
+    if (entry.refusal !== undefined) {
+      changes.reportNotice(entry)
+      return
+    }
+    const { message, action: offer } = (entry.outcome?.json ?? {}) as { message?: string; action?: Offer }
     toast(
       String(message),
       'success',
-      typeof version === 'number' ? () => list.changes.undo(version) : undefined,
-      offered && { text: offered.text, act: () => list.changes.follow(offered) }
+      versionOf(entry) === undefined ? undefined : () => changes.undo(entry),
+      offer && { text: offer.text, act: () => changes.acceptOffer(entry, offer, entry.name) }
     )
-    await list.showNewest(version)
   }
 
   private setSending(isSending: boolean): void {

@@ -1,63 +1,120 @@
-import { askOnce } from '../shared/ask.ts'
+import { findMissing, type ListCopy } from '../outbox/effects.ts'
+import { isReceipt, newEntry } from '../outbox/entry.ts'
+import { onOutboxChange, outbox, pageRequestedAt, pruneReceipts } from '../outbox/page.ts'
 import { parsePage, setText } from '../shared/dom.ts'
-import { boxIn, rowOf } from './item-rows.ts'
+import { isOurPage, requestSite } from '../shared/request.ts'
+import { say } from '../shared/texts.ts'
+import { markWaiting, showEntries } from './entry-effects.ts'
+import { boxIn, rowOf, typeIn } from './item-rows.ts'
 import { describeChange, seenOn } from './others.ts'
 import { holdRows } from './steady-rows.ts'
 
-const withinMs = 10_000
-const everyMs = 5_000
-/** The site is away, or was asked too often from this network. */
-const laterMs = 30_000
+const TIMEOUT_MS = 10_000
+const POLL_MS = 5_000
+/** When the site is unavailable, or was requested too often from this network. */
+const RETRY_MS = 30_000
 /** Nothing moves sooner after a tap. */
-const quietMs = 3_000
+const QUIET_MS = 3_000
 
-/**
- * The list of a guest, who has no session, and so no stream: while it is seen it asks for its page again, and shows what others did.
- * What the guest ticked and did not save yet stays as it is.
- */
+/** The list of a guest. Ticks go through the outbox. A guest has no session and so no stream, and the page polls instead. */
 class GuestList extends HTMLElement {
   private timer?: number
   private touchedAt = Number.NEGATIVE_INFINITY
+  private copy!: ListCopy
 
   connectedCallback(): void {
+    this.copy = this.describe(this, pageRequestedAt)
     for (const type of ['pointerdown', 'keydown', 'change']) {
       this.addEventListener(type, () => {
         this.touchedAt = performance.now()
       })
     }
-    document.addEventListener('visibilitychange', () => void this.look())
-    this.lookIn(everyMs)
+    this.addEventListener('change', ({ target }) => this.tick(target as HTMLInputElement))
+    for (const box of this.boxes) if (box.checked !== box.defaultChecked) this.tick(box)
+    // The form only adds. Its checkboxes would repeat ticks that others may have taken back since.
+    this.closest('form')?.addEventListener('submit', () => {
+      const inputs = Array.from(this.querySelectorAll('input'))
+      for (const input of inputs) input.disabled = true
+      setTimeout(() => {
+        for (const input of inputs) input.disabled = false
+      })
+    })
+    onOutboxChange(() => this.showOutbox(this))
+    void pruneReceipts(this.copy)
+    document.addEventListener('visibilitychange', () => void this.poll())
+    this.schedulePoll(POLL_MS)
   }
 
-  private lookIn(ms: number): void {
+  private describe(list: Element, requestedAt: number): ListCopy {
+    return { paths: [this.base], version: Number(list.getAttribute('version')), requestedAt }
+  }
+
+  private tick(box: HTMLInputElement): void {
+    const fields = { [box.checked ? 'done' : 'open']: box.value }
+    const entry = newEntry({
+      account: outbox.account,
+      list: this.base,
+      action: 'marcar',
+      fields,
+      name: typeIn(rowOf(box) ?? undefined)
+    })
+    if (!outbox.hasRoom()) {
+      box.checked = !box.checked
+      setText(document.getElementById('e-entry'), say('list.js.tooMany'))
+      return
+    }
+    void outbox.enqueue(entry, () => {}).then(() => this.schedulePoll(QUIET_MS))
+    this.showOutbox(this)
+  }
+
+  private showOutbox(list: Element): void {
+    const entries = findMissing(outbox.entries, this.copy)
+    showEntries(list, entries)
+    markWaiting(list, entries)
+  }
+
+  private schedulePoll(delayMs: number): void {
     clearTimeout(this.timer)
-    this.timer = setTimeout(() => void this.look(), ms)
+    this.timer = setTimeout(() => void this.poll(), delayMs)
   }
 
-  private async look(): Promise<void> {
+  private async poll(): Promise<void> {
     clearTimeout(this.timer)
     if (document.hidden) return
-    const answer = await askOnce(this.getAttribute('src') ?? '', { headers: { accept: 'text/html' }, withinMs })
-    // The link opens nothing any more, and the page says why.
-    if (answer?.status === 410 || answer?.status === 404) return location.reload()
-    const fresh = answer?.ok ? parsePage(answer.text).querySelector('guest-list') : null
-    if (fresh && performance.now() - this.touchedAt > quietMs) this.show(fresh)
-    this.lookIn(fresh ? everyMs : laterMs)
+    const requestedAt = Date.now()
+    const response = await requestSite(this.getAttribute('src') ?? '', {
+      headers: { accept: 'text/html' },
+      timeoutMs: TIMEOUT_MS
+    })
+    const isClosed = response && isOurPage(response) && [404, 410].includes(response.status)
+    // The link's page says why it no longer works. Before that, the guest has to see which ticks were not saved.
+    if (isClosed && outbox.entries.every(entry => entry.list !== this.base || isReceipt(entry)))
+      return location.reload()
+    const fresh = response?.ok ? parsePage(response.text).querySelector('guest-list') : null
+    if (fresh && performance.now() - this.touchedAt >= QUIET_MS && requestedAt >= this.copy.requestedAt) {
+      this.copy = this.describe(fresh, requestedAt)
+      this.show(fresh)
+    }
+    this.schedulePoll(fresh || isClosed ? POLL_MS : RETRY_MS)
   }
 
   private show(fresh: Element): void {
+    this.showOutbox(fresh)
     if (fresh.innerHTML === this.innerHTML) return
-    const pressed = new Map(
-      this.boxes.filter(box => box.checked !== box.defaultChecked).map(box => [box.value, box.checked])
-    )
     const focused = this.contains(document.activeElement) ? rowOf(document.activeElement) : null
     const before = seenOn(this)
     const putBack = holdRows(this)
     this.replaceChildren(...Array.from(fresh.childNodes))
-    for (const box of this.boxes) box.checked = pressed.get(box.value) ?? box.checked
     if (focused) boxIn(document.getElementById(focused.id))?.focus({ preventScroll: true })
     putBack()
-    setText(document.getElementById('others'), describeChange(before, seenOn(this)))
+    const after = seenOn(this)
+    const states = (rows: typeof before) => String(Array.from(rows, ([id, { isTicked }]) => [id, isTicked]).sort())
+    // The guest's own ticks move into the basket unannounced.
+    if (states(before) !== states(after)) setText(document.getElementById('others'), describeChange(before, after))
+  }
+
+  private get base(): string {
+    return this.closest('form')?.getAttribute('action') ?? ''
   }
 
   private get boxes(): HTMLInputElement[] {

@@ -1,19 +1,31 @@
-import type { Entry } from '../outbox/entry.ts'
-import { goToLogin, isSaved, onOutboxChange, outbox } from '../outbox/page.ts'
+import { findMissing, type ListCopy } from '../outbox/effects.ts'
+import { type Entry, isPending, versionOf } from '../outbox/entry.ts'
+import {
+  goToLogin,
+  hasUnstoredEntries,
+  isCachedPage,
+  onOutboxChange,
+  outbox,
+  pageRequestedAt,
+  pruneReceipts
+} from '../outbox/page.ts'
 import { accountOfPage } from '../shared/account.ts'
-import { ask, sleep } from '../shared/ask.ts'
-import { parsePage, setText } from '../shared/dom.ts'
+import { make, parsePage, setText } from '../shared/dom.ts'
 import type { ListVersion } from '../shared/list-news.ts'
+import { sleep, withJitter } from '../shared/request.ts'
 import { isWriting, reloadWithDraft } from './draft.ts'
-import { fillBasket, isShown, markWaiting, showEntries } from './entry-effects.ts'
+import { fillBasket, markWaiting, showEntries } from './entry-effects.ts'
 import { ItemPanel } from './item-panel.ts'
 import { amountIn, keepFocus, rowOf } from './item-rows.ts'
 import { ListChanges } from './list-changes.ts'
+import { fetchListPage, showSurroundings } from './list-page.ts'
 import { describeChange, seenOn } from './others.ts'
+import type { filterByShop } from './shop-filter.ts'
 import { holdRows } from './steady-rows.ts'
 
-const withinMs = 10_000
-const refreshForMs = 60_000
+const MORPH_TIMEOUT_MS = 10_000
+const FIRST_RETRY_MS = 500
+const MAX_RETRY_MS = 5_000
 /** Nothing moves sooner after a tap: who goes down the list must not tick the wrong thing. */
 const quietMs = 3_000
 /** A tap this soon after rows moved was aimed at another row, and is ignored. */
@@ -26,6 +38,8 @@ const reactionMs = 350
 export class ItemList extends HTMLElement {
   /** Loads the morph function; app.ts sets this. Without it the rows are replaced. */
   static morphing: () => Promise<((list: Element, fresh: Element) => unknown) | undefined> = async () => undefined
+  /** Loads the shop filter for cached pages; app.ts sets this. */
+  static filtering: () => Promise<{ filterByShop?: typeof filterByShop }> = async () => ({})
 
   readonly changes = new ListChanges(this)
   private readonly panel = new ItemPanel(this, this.changes)
@@ -33,8 +47,14 @@ export class ItemList extends HTMLElement {
   private served = ''
   /** The keys of the outbox entries that the rows already show. */
   private applied = new Set<string>()
-  /** `outbox.sent` as last seen. The list refreshes when it changes. */
-  private sent = 0
+  /** When `served` was requested. */
+  private requestedAt = pageRequestedAt
+  /** The keys of this list's pending entries, as last seen. The list refreshes when one is no longer pending. */
+  private pendingKeys = new Set<string>()
+  /** The delay before the next try, while refreshing fails. */
+  private retryMs?: number
+  /** The outbox has changed since the rows were last rebuilt. */
+  private needsRedraw = false
   private quietAt = 0
   private isHeld = false
   private timer?: number
@@ -73,7 +93,7 @@ export class ItemList extends HTMLElement {
     document.addEventListener('input', this.goElsewhere)
     this.panel.connect()
     onOutboxChange(this.showOutbox)
-    if (isSaved()) void this.refresh()
+    if (!isCachedPage()) void pruneReceipts(this.copy)
     // Saves boxes that were ticked before this script ran. Browsers do not restore them (`autocomplete="off"`).
     for (const box of this.querySelectorAll<HTMLInputElement>('input[name="done"]')) {
       if (box.checked === box.defaultChecked) continue
@@ -90,13 +110,14 @@ export class ItemList extends HTMLElement {
       if (own > 0) void this.refresh()
     } else {
       this.heardVersion = version
-      if (isSaved() || version > Math.max(this.version, this.ownVersion)) this.refreshWhenQuiet()
+      // A lower version is news, too: the database may have been restored.
+      if (this.isOffline || (version !== this.version && version !== this.ownVersion)) this.refreshWhenQuiet()
     }
   }
 
   /** Fetches the list, and shows it once the taps have stopped. `isNew` highlights the added rows. */
   async refresh(isNew = false): Promise<void> {
-    if (outbox.isAway) await this.redraw()
+    if (this.isOffline && this.needsRedraw) await this.redraw()
     const known = new Set(Array.from(this.querySelectorAll('li'), row => row.id))
     this.refreshing = this.fetchPage()
     await this.refreshing
@@ -106,29 +127,54 @@ export class ItemList extends HTMLElement {
   private async fetchPage(): Promise<void> {
     this.refreshes += 1
     const mine = this.refreshes
-    const answer = await ask(this.home, { headers: { accept: 'text/html' }, withinMs, forMs: refreshForMs })
+    const fetched = await fetchListPage(this.home)
     const morph = await this.morph()
     // A newer refresh has started, so the caller waits for that one.
     if (mine !== this.refreshes) return this.refreshing
-    if (!answer) return
-    if (answer.isSignedOut) return goToLogin()
-    const isGone = answer.status === 404
-    const page = parsePage(answer.text)
-    if (!isGone && !(answer.ok && page.querySelector('item-list'))) return
-    // Another account was signed in meanwhile, in another tab.
-    const isOther = page.body.dataset.user !== accountOfPage()
-    if (isOther && outbox.waiting.length > 0) return goToLogin()
-    if (isOther || isGone) return location.reload()
-    // Another release's rows need its script, and so a reload, which waits while it would interrupt or lose something.
-    const isOtherRelease = scriptOf(page) !== scriptOf(document)
-    if (isOtherRelease && (this.panel.isOpen || isWriting() || !outbox.isLasting)) this.stayPut()
+    if (fetched.state === 'unavailable') return this.retryRefresh()
+    this.retryMs = undefined
+    if (fetched.state === 'signedOut' || (fetched.state === 'otherAccount' && outbox.pending.length > 0))
+      return goToLogin()
+    if (fetched.state !== 'found') return location.reload()
+    // After a first list was handed over, `/carrinho/` is a new one.
+    const isHandedOver = this.number > 0 && fetched.listId !== this.number
+    // Another release's rows need its script, and another role needs other controls.
+    const needsReload = fetched.isOtherRelease || fetched.isOtherRole || isHandedOver
+    // The reload waits while it would interrupt or lose something.
+    if (needsReload && (isWriting() || hasUnstoredEntries())) this.stayPut()
+    if (fetched.isOtherRelease && this.panel.isOpen) this.stayPut()
     // The list was touched during the fetch.
     if (this.restMs() > 0) return this.refreshWhenQuiet()
-    if (isOtherRelease) return reloadWithDraft()
-    this.served = answer.text
+    if (isHandedOver) history.replaceState(null, '', `${this.path}/${location.search}`)
+    if (needsReload) return reloadWithDraft()
+    this.served = fetched.html
+    this.requestedAt = fetched.requestedAt
     delete document.body.dataset.saved
-    this.show(page, morph)
+    this.show(fetched.page, morph)
     if (location.pathname + location.search !== this.home) history.replaceState(null, '', this.home)
+  }
+
+  private async retryRefresh(): Promise<void> {
+    // Additions that were not shown early have to be now.
+    this.needsRedraw ||= this.retryMs === undefined
+    this.retryMs = Math.min(2 * (this.retryMs ?? FIRST_RETRY_MS / 2), MAX_RETRY_MS)
+    if (this.needsRedraw && this.restMs() === 0) await this.redraw()
+    // A hidden page refreshes when its stream opens again.
+    if (!document.hidden) this.refreshWhenQuiet(withJitter(this.retryMs))
+  }
+
+  /** Filters and refreshes a page from the service worker, which serves the whole list for the URL of a single shop. */
+  async resumeCachedPage(): Promise<void> {
+    const shop = this.home.includes('loja=') ? null : new URLSearchParams(location.search).get('loja')
+    const { filterByShop } = shop === null ? {} : await ItemList.filtering()
+    if (shop !== null && filterByShop && isCachedPage()) {
+      this.served = filterByShop((document.getElementById('ways')?.outerHTML ?? '') + this.served, shop)
+      document
+        .getElementById('quick')
+        ?.append(Object.assign(make('input'), { type: 'hidden', name: 'loja', value: shop }))
+      await this.redraw()
+    }
+    await this.refresh()
   }
 
   /** Refreshes without the pause after the last tap. */
@@ -146,10 +192,12 @@ export class ItemList extends HTMLElement {
     const fresh = page.querySelector('item-list')
     if (!fresh) return
     const version = Number(fresh.getAttribute('version'))
-    const entries = outbox.shownOn(this.base, version)
-    this.applied = new Set(entries.filter(isShown).map(({ key }) => key))
+    const entries = this.findShown({ ...this.copy, version })
+    this.applied = new Set(entries.map(({ key }) => key))
+    this.needsRedraw = false
     showEntries(fresh, entries)
-    if (outbox.isAway) fillBasket(fresh, entries)
+    markWaiting(fresh, entries)
+    if (this.isOffline) fillBasket(fresh, entries)
 
     const isNewer = version > this.version
     const before = isNewer && this.heardVersion > this.ownVersion ? seenOn(this) : undefined
@@ -162,11 +210,9 @@ export class ItemList extends HTMLElement {
       box.checked = box.hasAttribute('checked')
     keepFocus(this, focused)
     putBack()
-    for (const name of ['list', 'version']) this.setAttribute(name, fresh.getAttribute(name) ?? '')
+    for (const name of ['list', 'version', 'src']) this.setAttribute(name, fresh.getAttribute(name) ?? '')
     if (before) this.tellOthers(before)
-    const [ways, freshWays] = [document, page].map(it => it.getElementById('ways'))
-    if (ways && freshWays && ways.innerHTML !== freshWays.innerHTML) ways.replaceWith(freshWays)
-    if (page.title) document.title = page.title
+    showSurroundings(page)
     this.dispatchEvent(new CustomEvent('items-changed', { bubbles: true }))
   }
 
@@ -175,12 +221,6 @@ export class ItemList extends HTMLElement {
     const after = seenOn(this)
     setText(document.getElementById('others'), describeChange(before, after))
     if ([...before.keys()].join() !== [...after.keys()].join()) this.movedAt = performance.now()
-  }
-
-  /** Refreshes after this page added items, and highlights them. */
-  showNewest(version: unknown): Promise<void> {
-    this.noteOwn(version)
-    return this.refresh(true)
   }
 
   /** Changes what stands above the rows, which stay where they are. */
@@ -194,8 +234,13 @@ export class ItemList extends HTMLElement {
   }
 
   /** Records the version of this page's own change, so that its live update is ignored. */
-  noteOwn(version: unknown): void {
-    if (typeof version === 'number') this.ownVersion = version
+  noteOwn(entry: Entry): void {
+    this.ownVersion = versionOf(entry) ?? this.ownVersion
+  }
+
+  /** Whether the rows have to do without the server for now. */
+  get isOffline(): boolean {
+    return outbox.isOffline || this.retryMs !== undefined || isCachedPage()
   }
 
   /** 0 for a first list, until something is written on it. */
@@ -205,7 +250,23 @@ export class ItemList extends HTMLElement {
 
   /** The account and the list for new outbox entries. */
   get origin(): Pick<Entry, 'account' | 'list'> {
-    return { account: accountOfPage(), list: this.base }
+    return { account: accountOfPage(), list: this.path }
+  }
+
+  /** Unlike `/carrinho`, this stays the same list when it is handed over. */
+  private get path(): string {
+    return this.number > 0 ? `/listas/${this.number}` : this.base
+  }
+
+  private get copy(): ListCopy {
+    return { paths: [this.base, this.path], version: this.version, requestedAt: this.requestedAt }
+  }
+
+  /** An addition is shown early only if it has to be, as the server may read or merge it differently. */
+  private findShown(copy: ListCopy): Entry[] {
+    return findMissing(outbox.entries, copy).filter(
+      ({ action, hasWaited }) => action !== '' || hasWaited || this.isOffline
+    )
   }
 
   private get version(): number {
@@ -238,12 +299,12 @@ export class ItemList extends HTMLElement {
     return this.isHeld ? quietMs : Math.max(0, this.quietAt - performance.now())
   }
 
-  refreshWhenQuiet(): void {
+  refreshWhenQuiet(delayMs = 250): void {
     clearTimeout(this.timer)
     this.timer = setTimeout(() => {
       if (this.restMs() > 0) this.refreshWhenQuiet()
       else void this.refresh()
-    }, this.restMs() || 250)
+    }, this.restMs() || delayMs)
   }
 
   private onClick(event: MouseEvent): void {
@@ -266,13 +327,19 @@ export class ItemList extends HTMLElement {
 
   /** Applies the outbox entries that are not shown yet, including those of other tabs. */
   readonly showOutbox = (): void => {
-    const entries = outbox.shownOn(this.base, this.version)
-    const news = entries.filter(entry => isShown(entry) && !this.applied.has(entry.key))
+    const { copy } = this
+    const entries = this.findShown(copy)
+    const news = entries.filter(({ key }) => !this.applied.has(key))
     for (const { key } of news) this.applied.add(key)
     showEntries(this, news)
     markWaiting(this, entries)
-    if (outbox.sent !== this.sent) this.refreshWhenQuiet()
-    this.sent = outbox.sent
+    const pendingKeys = new Set(
+      outbox.entries.filter(entry => isPending(entry) && copy.paths.includes(entry.list)).map(({ key }) => key)
+    )
+    const hasSettled = [...this.pendingKeys].some(key => !pendingKeys.has(key))
+    this.needsRedraw ||= hasSettled || news.length > 0
+    if (hasSettled || (news.length > 0 && this.isOffline)) this.refreshWhenQuiet()
+    this.pendingKeys = pendingKeys
   }
 
   /** Rebuilds the rows from the server's latest HTML and the outbox, without a request. */
@@ -282,12 +349,9 @@ export class ItemList extends HTMLElement {
   }
 
   private morph() {
-    return Promise.race([ItemList.morphing(), sleep(withinMs).then(() => undefined)])
+    return Promise.race([ItemList.morphing(), sleep(MORPH_TIMEOUT_MS).then(() => undefined)])
   }
 }
-
-const scriptOf = (page: Document): string | null | undefined =>
-  page.querySelector('script[type="module"]')?.getAttribute('src')
 
 declare global {
   interface HTMLElementTagNameMap {

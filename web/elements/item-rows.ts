@@ -1,6 +1,8 @@
 // Reads and changes the rows that views/rows.njk renders.
 
-import { amountBeside, ONE, thousandthsOf } from '../../src/lists/quantity.ts'
+import { amountBeside } from '../../src/lists/quantity.ts'
+import { parseAmount } from '../outbox/effects.ts'
+import type { RowChange } from '../outbox/entry.ts'
 import { make } from '../shared/dom.ts'
 import { languageCode, say } from '../shared/texts.ts'
 
@@ -19,14 +21,19 @@ export const boxIn = (row: Element | null | undefined): HTMLInputElement | null 
 export const amountIn = (row: Element | null | undefined): HTMLButtonElement | null =>
   row?.querySelector<HTMLButtonElement>('button[name="artigo"]') ?? null
 
-/** Reads `1,5 kg`. A row without a quantity counts as 1. */
-export function readAmount(row: Element | undefined): { thousandths: number; unit: string } {
-  const [number = '', ...unit] = (amountIn(row)?.textContent ?? '').split(' ')
-  return { thousandths: thousandthsOf(number) ?? ONE, unit: unit.join(' ') }
-}
+export const readAmount = (row: Element | undefined): { thousandths: number; unit: string } =>
+  parseAmount(amountIn(row)?.textContent ?? '')
 
-export function showAmount(row: Element, thousandths: number): void {
-  const { unit } = readAmount(row)
+/** All that is needed to show a row again. */
+export const readRow = (row: Element | undefined, id: string): Required<RowChange> => ({
+  id,
+  name: typeIn(row),
+  ...readAmount(row),
+  isTicked: boxIn(row)?.checked ?? false,
+  isRemoved: false
+})
+
+export function showAmount(row: Element, thousandths: number, unit = readAmount(row).unit): void {
   const amount = amountBeside(thousandths, unit, languageCode())
   const label = amount ? `${typeIn(row)}, ${amount}` : typeIn(row)
   const button = amountIn(row)
@@ -37,9 +44,12 @@ export function showAmount(row: Element, thousandths: number): void {
   boxIn(row)?.setAttribute('aria-label', label)
 }
 
-export function markDeleted(row: Element): void {
-  row.classList.add('going')
-  for (const control of [boxIn(row), amountIn(row)]) control?.setAttribute('aria-disabled', 'true')
+export function setDeleted(row: Element, isDeleted: boolean): void {
+  row.classList.toggle('going', isDeleted)
+  for (const control of [boxIn(row), amountIn(row)]) {
+    if (isDeleted) control?.setAttribute('aria-disabled', 'true')
+    else control?.removeAttribute('aria-disabled')
+  }
 }
 
 /** The next row's checkbox, or the previous row's at the end of the list. */
@@ -49,17 +59,16 @@ export function nextBox(row: Element): HTMLInputElement | null {
   return boxIn(next ?? rows[rows.length - 1])
 }
 
-/** A row for an unsent item, with the markup of views/rows.njk. */
-export function newRow(id: string, type: string, amount: string): HTMLLIElement {
-  const row = make('li', 'waits')
+/** An empty row with the markup of views/rows.njk. */
+export function newRow(id: string): HTMLLIElement {
+  const row = make('li')
   row.setAttribute('data-item', id)
   row.id = `i-${id}`
   const label = make('label')
   const box = Object.assign(make('input'), { type: 'checkbox', name: 'done', value: id, autocomplete: 'off' })
-  label.append(box, make('span', 'i', type))
-  const button = Object.assign(make('button', '', amount), { name: 'artigo', value: id })
+  label.append(box, make('span', 'i'))
+  const button = Object.assign(make('button'), { name: 'artigo', value: id })
   row.append(label, button)
-  showAmount(row, readAmount(row).thousandths)
   return row
 }
 

@@ -1,22 +1,23 @@
 import { MAX_QUANTITY, ONE } from '../../src/lists/quantity.ts'
-import { type Entry, newEntry } from '../outbox/entry.ts'
-import { isSaved, outbox } from '../outbox/page.ts'
+import { effectsOfUndo } from '../outbox/effects.ts'
+import { type Entry, type EntryContent, newEntry, versionOf } from '../outbox/entry.ts'
+import { hasUnstoredEntries, outbox } from '../outbox/page.ts'
+import type { Json } from '../shared/request.ts'
 import { say } from '../shared/texts.ts'
 import type { showEditor } from './item-editor.ts'
 import type { ItemList } from './item-list.ts'
-import { amountIn, boxIn, firstIn, keepFocus, nextBox, readAmount, rowsOf, typeIn } from './item-rows.ts'
+import { amountIn, boxIn, firstIn, keepFocus, nextBox, readRow, rowsOf } from './item-rows.ts'
 import { toast } from './toast-region.ts'
 
 /** An extra button that the server offers with its message. It posts one field. */
-export interface Offered {
+export interface Offer {
   text: string
   path: string
   name: string
   value: string
 }
 
-/** The JSON of a server's answer. */
-type Answered = Record<string, unknown>
+type Change = Omit<EntryContent, 'account' | 'list'> & Partial<Pick<Entry, 'list'>>
 
 /** The actions on a list. Each is shown at once, goes through the outbox, and ends with a toast. */
 export class ListChanges {
@@ -31,25 +32,28 @@ export class ListChanges {
 
   tick(box: HTMLInputElement): void {
     const { value: id, checked } = box
-    const type = typeIn(rowsOf(this.list, id)[0])
-    const text = say(checked ? 'list.js.ticked' : 'list.js.unticked', { type })
-    void this.change('marcar', checked ? { done: id } : { open: id }, type, () => text, id)
+    const { name } = this.readRow(id)
+    const fields: Entry['fields'] = checked ? { done: id } : { open: id }
+    const text = say(checked ? 'list.js.ticked' : 'list.js.unticked', { type: name })
+    void this.change({ action: 'marcar', fields, name, before: [{ id, name, isTicked: !checked }] }, () => text)
   }
 
   step(id: string, delta: number): void {
-    const [row] = rowsOf(this.list, id)
-    const next = readAmount(row).thousandths + delta
+    const { name, thousandths } = this.readRow(id)
+    const next = thousandths + delta
     if (next <= 0 || next > MAX_QUANTITY * ONE) return
-    const type = typeIn(row)
-    const text = ({ amount }: Answered) => say('list.js.counted', { type, amount: String(amount ?? '') })
-    void this.change('quantidade', { step: `${id}:${delta}` }, type, text, id)
+    const [before, after] = [[{ id, name, thousandths }], [{ id, thousandths: next }]]
+    const text = ({ amount }: Json) => say('list.js.counted', { type: name, amount: String(amount ?? '') })
+    void this.change({ action: 'quantidade', fields: { step: `${id}:${delta}` }, name, before, after }, text)
   }
 
   remove(id: string): void {
     const [row] = rowsOf(this.list, id)
-    const type = typeIn(row)
-    void this.change('apagar', { id }, type, () => say('list.js.removed', { type }), id).then(isDone => {
-      if (isDone) for (const one of rowsOf(this.list, id)) one.classList.add('gone')
+    const seen = this.readRow(id)
+    const { name } = seen
+    const text = () => say('list.js.removed', { type: name })
+    void this.change({ action: 'apagar', fields: { id }, name, before: [seen] }, text).then(isDone => {
+      if (isDone) for (const one of rowsOf(this.list, id)) one.classList.toggle('gone', one.matches('.going'))
     })
     this.list.closePanel()
     if (row) (nextBox(row) ?? amountIn(row))?.focus({ preventScroll: true })
@@ -57,13 +61,14 @@ export class ListChanges {
 
   /** Opens the offline editor. Returns false when online, where the item's own page is used. */
   edit(id: string, panel: Element): boolean {
-    if (!outbox.isAway && !isSaved() && navigator.onLine) return false
+    if (!this.list.isOffline && navigator.onLine) return false
     const [row] = rowsOf(this.list, id)
-    const type = typeIn(row)
     const save = (fields: Record<string, string>, file?: Entry['file']) => {
       this.list.closePanel()
+      const { name, thousandths, unit } = readRow(row, id)
       const action = file ? `artigo/${id}/fotografias` : `artigo/${id}`
-      void this.send(action, fields, type, file).then(() => this.list.refreshWhenQuiet())
+      const change = { action, fields, name, before: [{ id, name, thousandths, unit }], ...(file && { file }) }
+      void this.change(change, () => say('flash.edited', { type: fields.product_type ?? name }))
     }
     void ListChanges.editing().then(({ showEditor }) => row && showEditor?.(panel, row, save))
     return true
@@ -71,86 +76,80 @@ export class ListChanges {
 
   async clear(button: HTMLButtonElement): Promise<void> {
     const rows = Array.from(this.list.querySelectorAll('.done li:not(.going)')).filter(row => boxIn(row)?.checked)
+    const before = rows.map(row => readRow(row, boxIn(row)?.value ?? ''))
     const was = rows.map(row => `${boxIn(row)?.value}:${row.getAttribute('data-version')}`).join()
-    const text = ({ removed }: Answered) =>
-      say('list.js.cleared', { count: (removed as unknown[] | undefined)?.length ?? 0 })
-    if (!(await this.change('limpar', { was }, say('list.basket'), text))) return
+    const text = ({ removed }: Json) => say('list.js.cleared', { count: (removed as unknown[]).length })
+    if (!(await this.change({ action: 'limpar', fields: { was }, name: say('list.basket'), before }, text))) return
     await this.list.refreshNow()
     keepFocus(this.list, button)
   }
 
-  /** Sends a change, and shows the server's message or else `text`. True if it succeeded. */
-  private async change(
-    action: string,
-    fields: Record<string, string>,
-    name: string,
-    text: (json: Answered) => string,
-    id?: string
-  ): Promise<boolean> {
-    const json = await this.send(action, fields, name)
-    if (json) this.tell(text(json), json, id)
-    return json !== undefined
+  /** Does what a message about `entry` offers beside undoing. */
+  async acceptOffer({ list }: Entry, { text, path, name, value }: Offer, itemName: string): Promise<void> {
+    const action = path.replace(/.*\//, '')
+    if (await this.change({ list, action, fields: { [name]: value }, name: itemName }, () => text))
+      await this.list.refreshNow()
   }
 
-  /** Shows a change at once and sends it. A refused change is reported and rolled back. */
-  private async send(
-    action: string,
-    fields: Record<string, string>,
-    name: string,
-    file?: Entry['file']
-  ): Promise<Answered | undefined> {
-    if (!outbox.hasRoom(file?.content)) {
+  /** Undoes an entry, whether it is sent or not, or else the change `version` that somebody made to the entry's item. */
+  async undo(entry: Entry, version = versionOf(entry)): Promise<void> {
+    const after = effectsOfUndo(entry)
+    const fields = { version: String(version ?? entry.key) }
+    const name = `${say('undo.button')}: ${entry.name}`
+    const { list, rows } = entry
+    const undoing = this.send({ list, action: 'anular', fields, name, after, ...(rows && { rows }) })
+    if (version === undefined) await this.list.redraw()
+    const json = (await undoing)?.outcome?.json
+    if (!json) return
+    toast(String(json.message ?? ''), 'success')
+    await this.list.refreshNow()
+    if (document.activeElement !== document.body) return
+    ;(boxIn(rowsOf(this.list, entry.before?.[0]?.id ?? '')[0]) ?? firstIn(this.list))?.focus({ preventScroll: true })
+  }
+
+  /** Says that the change waits for a connection. */
+  reportWaiting(entry: Entry): void {
+    const text = hasUnstoredEntries() ? 'list.js.waitingHere' : 'list.js.waiting'
+    toast(say(text, { type: entry.name }), 'info', entry.action === 'anular' ? undefined : () => this.undo(entry))
+    this.list.refreshWhenQuiet()
+  }
+
+  /** Points to the notice above the list, which may be out of sight. */
+  reportNotice({ name }: Entry): void {
+    const show = async () => document.querySelector<HTMLElement>('#questions .wrong:last-of-type button')?.focus()
+    toast(say('list.js.seeNotice', { type: name }), 'info', undefined, { text: say('list.js.show'), act: show })
+  }
+
+  private readRow(id: string) {
+    return readRow(rowsOf(this.list, id)[0], id)
+  }
+
+  /** Sends a change, and shows the server's message or else `text`. True if it succeeded. */
+  private async change(change: Change, text: (json: Json) => string): Promise<boolean> {
+    const entry = await this.send(change)
+    if (!entry?.outcome) return false
+    const { json } = entry.outcome
+    const hasChanged = versionOf(entry) !== undefined
+    const message = typeof json.message === 'string' ? json.message : text(json)
+    toast(message, hasChanged ? 'success' : 'info', hasChanged ? () => this.undo(entry) : undefined)
+    return true
+  }
+
+  /** Shows a change at once and sends it. Returns it with its outcome, unless that became a notice. */
+  private async send(change: Change): Promise<Entry | undefined> {
+    if (!outbox.hasRoom(change.file?.content)) {
       toast(say('list.js.tooMany'), 'error')
       await this.list.redraw()
       return undefined
     }
-    const entry = newEntry({ ...this.list.origin, action, fields, name, ...(file && { file }) })
-    const noted = outbox.note(entry, () => this.tellWaiting(entry))
+    const entry = newEntry({ ...this.list.origin, ...change })
+    const settling = outbox.enqueue(entry, () => this.reportWaiting(entry))
     this.list.showOutbox()
-    const outcome = await noted
-    this.list.refreshWhenQuiet()
-    if (!outcome || outcome.ok) return outcome?.json
-    if (!outcome.isLate) toast(String(outcome.json.message || say('list.js.notDone', { type: name })), 'error')
+    const settled = await settling
+    if (settled) this.list.noteOwn(settled)
+    if (settled?.refusal === undefined) return settled
+    this.reportNotice(entry)
     await this.list.refreshNow()
     return undefined
-  }
-
-  /** Says that the change waits for a connection. */
-  tellWaiting({ key, name, action }: Entry): void {
-    const undo = action === 'anular' ? undefined : () => this.undo(key)
-    toast(say('list.js.waiting', { type: name }), 'info', undo)
-    this.list.refreshWhenQuiet()
-  }
-
-  /** Shows the server's message, or else `text`. */
-  private tell(text: string, { version, message, removedBy }: Answered, id?: string): void {
-    this.list.noteOwn(version)
-    // If somebody had removed the item, Undo takes back that removal.
-    const change = version ?? removedBy
-    toast(
-      typeof message === 'string' ? message : text,
-      version === undefined ? 'info' : 'success',
-      typeof change === 'number' ? () => this.undo(change, id) : undefined
-    )
-  }
-
-  /** Undoes a change by its version, or a waiting entry by its key. The focus then goes to the item `id`. */
-  async undo(change: number | string, id?: string): Promise<void> {
-    const undoing = this.send('anular', { version: String(change) }, say('undo.button'))
-    if (typeof change === 'string') await this.list.redraw()
-    const json = await undoing
-    if (!json) return
-    this.list.noteOwn(json.change)
-    toast(String(json.message ?? ''), 'success')
-    await this.list.refreshNow()
-    if (document.activeElement !== document.body) return
-    const box = id ? boxIn(rowsOf(this.list, id)[0]) : null
-    ;(box ?? firstIn(this.list))?.focus({ preventScroll: true })
-  }
-
-  /** Does what a message offers beside undoing. */
-  async follow({ text, path, name, value }: Offered): Promise<void> {
-    if (!(await this.change(path.slice(this.list.origin.list.length + 1), { [name]: value }, text, () => text))) return
-    await this.list.refreshNow()
   }
 }

@@ -1,13 +1,13 @@
 import { newEntry } from '../outbox/entry.ts'
-import { addEntry, isLasting } from '../outbox/storage.ts'
+import { EntryStore } from '../outbox/storage.ts'
 import { accountOfPage, signIn } from '../shared/account.ts'
-import { askOnce } from '../shared/ask.ts'
 import { get, make, parsePage } from '../shared/dom.ts'
 import { mintKey } from '../shared/keys.ts'
+import { isOurPage, isSignedOut, requestSite } from '../shared/request.ts'
 import { shrink } from '../shared/shrink.ts'
 import { say } from '../shared/texts.ts'
 
-const withinMs = 60_000
+const TIMEOUT_MS = 60_000
 
 /** `/listas/7` for `/listas/7/artigo/3/fotografias`. */
 const listOf = (address: string): string => address.replace(/\/artigo\/.*/, '')
@@ -39,13 +39,19 @@ class PictureForm extends HTMLElement {
     if (small) body.set(input.name, small, input.name)
     this.showState(say('picture.js.sending'))
     const address = form.getAttribute('action') ?? ''
-    const answer = await askOnce(address, { method: 'POST', headers: { accept: 'text/html' }, body, withinMs })
-    if (answer && !answer.isSignedOut) {
+    const response = await requestSite(address, {
+      method: 'POST',
+      headers: { accept: 'text/html' },
+      body,
+      timeoutMs: TIMEOUT_MS
+    })
+    const needsLogin = response !== undefined && isSignedOut(response)
+    if (response && isOurPage(response) && !needsLogin) {
       this.setSending(false)
-      return this.showPage(answer.text, input)
+      return this.showPage(response.text, input)
     }
     const isKept = small !== undefined && (await this.keep(address, String(body.get('operation')), small))
-    if (answer) {
+    if (needsLogin) {
       // The login returns to the list if the picture was stored, and otherwise here, to choose it again.
       history.replaceState(null, '', isKept ? `${listOf(address)}/` : '?escolher=1')
       return signIn(isKept || undefined)
@@ -63,8 +69,11 @@ class PictureForm extends HTMLElement {
     const list = listOf(address)
     const what = { account: accountOfPage(), list, action: address.slice(list.length + 1), fields: {} }
     const entry = newEntry({ ...what, name: this.getAttribute('name') ?? '', file: { name: this.input.name, content } })
-    await addEntry({ ...entry, key })
-    return isLasting()
+    const store = new EntryStore()
+    await store.add({ ...entry, key })
+    const isStored = store.volatile.length === 0
+    store.close()
+    return isStored
   }
 
   /** Shows the page that the server answered with. After an error the chosen file stays selected. */

@@ -6,12 +6,12 @@ import type { Entry } from '../../src/lists/quick-entry/line.ts'
 import { fold } from '../../src/text.ts'
 import type { NewRow } from '../outbox/entry.ts'
 import { accountOfPage } from '../shared/account.ts'
-import { askOnce, readJson } from '../shared/ask.ts'
 import { get, make, makeButton } from '../shared/dom.ts'
+import { readJson, requestSite } from '../shared/request.ts'
 import { languageCode, say } from '../shared/texts.ts'
 
 const afterMs = 120
-const withinMs = 3_000
+const timeoutMs = 3_000
 const shownSuggestions = 4
 
 interface Suggestion {
@@ -122,9 +122,10 @@ class QuickHints extends HTMLElement {
     if (!entry || second || entry.said.shop || this.hasLines) return this.show(this.understood(), [])
     const url = `${this.getAttribute('src')}?q=${encodeURIComponent(entry.name)}`
     const headers = { accept: 'application/json', 'x-account': accountOfPage() }
-    const answer = await askOnce(url, { headers, withinMs })
+    const response = await requestSite(url, { headers, timeoutMs })
     if (mine !== this.asked) return
-    const found = answer?.ok ? (readJson(answer).suggestions as Suggestion[]).slice(0, shownSuggestions) : []
+    const { suggestions = [] } = (response ? readJson(response) : {}) as { suggestions?: Suggestion[] }
+    const found = suggestions.slice(0, shownSuggestions)
     for (const { name } of found) this.names.add(fold(name))
     const chips = found.map(one => this.chip(one, entry, read.ok ? (read.texts[0] ?? '') : ''))
     const list = make('ul', 'chips')

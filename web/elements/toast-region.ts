@@ -61,7 +61,7 @@ class ToastRegion extends HTMLElement {
   private button(className: string, text: string, act: () => Promise<void>): HTMLButtonElement {
     const button = makeButton(className, text, () => {
       button.setAttribute('aria-disabled', 'true')
-      void act()
+      void act().finally(() => button.removeAttribute('aria-disabled'))
     })
     return button
   }

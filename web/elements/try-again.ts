@@ -1,6 +1,6 @@
-import { askOnce, sleep } from '../shared/ask.ts'
+import { fetchText, isOutage, sleep } from '../shared/request.ts'
 
-const withinMs = 10_000
+const TIMEOUT_MS = 10_000
 
 /** On the page of an outage: asks first, so that it stays readable until there is something better to show. */
 class TryAgain extends HTMLElement {
@@ -8,7 +8,8 @@ class TryAgain extends HTMLElement {
     const everyMs = Number(this.getAttribute('every')) * 1_000
     while (this.isConnected) {
       await sleep(everyMs)
-      if (await askOnce(location.href, { headers: { accept: 'text/html' }, withinMs })) return location.reload()
+      const response = await fetchText(location.href, { headers: { accept: 'text/html' }, timeoutMs: TIMEOUT_MS })
+      if (response && !isOutage(response)) return location.reload()
     }
   }
 }

@@ -1,14 +1,20 @@
 import { mintKey } from '../shared/keys.ts'
+import type { Json } from '../shared/request.ts'
 
-/** A change that no server has confirmed yet, stored as the form to post. */
+/**
+ * A user's action, stored as the form to post. It is pending until it has an `outcome` or a `refusal`. With a `refusal` it is
+ * shown until the user dismisses it. With an `outcome` alone it is a receipt, which updates older copies of the list.
+ *
+ * Entries outlive releases, and tabs of different releases share them, so a member never changes its name or meaning.
+ */
 export interface Entry {
-  /** Assigned by the storage, in the order in which entries were made. */
+  /** Assigned by IndexedDB, in the order in which entries were stored. */
   id?: number
   /** The idempotency key. */
   key: string
   /** The id of the account that made it. */
   account: string
-  /** It is posted to `list/action`, such as `/listas/7` and `marcar`. */
+  /** It is posted to `list/action`, such as `/listas/7` and `marcar`. The action of an addition is empty. */
   list: string
   action: string
   fields: Record<string, string>
@@ -17,11 +23,18 @@ export interface Entry {
   at: number
   /** A picture, sent under this name. */
   file?: { name: string; content: Blob }
-  /** The rows to show until the server's page has the new items. */
+  /** The lines of an addition, as the page read them. */
   rows?: NewRow[]
+  /** The rows that it was aimed at, as the user saw them. Undo shows these again. */
+  before?: RowChange[]
+  /** Its effect on the rows, where `fields` do not tell. */
+  after?: RowChange[]
   /** The first try failed or was slow, so `<outbox-state>` reports the outcome. */
   hasWaited?: boolean
-  /** Why a server did not do it. */
+  /** The tries that failed although the application was reachable. `reason` is empty if a proxy refused. */
+  failures?: { count: number; at: number; reason: string }
+  outcome?: Outcome
+  /** Why it was not done, or what the user has to decide. Empty if it was not sent, because its item was not added. */
   refusal?: string
 }
 
@@ -30,37 +43,58 @@ export interface NewRow {
   amount: string
 }
 
-export const newEntry = (
-  what: Pick<Entry, 'account' | 'list' | 'action' | 'fields' | 'name' | 'rows' | 'file'>
-): Entry => ({
-  ...what,
-  key: mintKey(),
-  at: Date.now()
-})
+/** What the server reports for each line of an addition. */
+export interface AddedRow {
+  name: string
+  thousandths: number
+  unit: string
+  isTicked: boolean
+  outcome: 'created' | 'merged' | 'present'
+}
+
+/** The state that a row is set to. Applying one twice does no harm, which matters when a response was lost. */
+export interface RowChange {
+  id: string
+  name?: string
+  thousandths?: number
+  unit?: string
+  isTicked?: boolean
+  /** False also creates the row if the list lacks it. */
+  isRemoved?: boolean
+}
+
+/** The application's response to an entry. */
+export interface Outcome {
+  /** False if the application rejected the entry, or did not find its item. */
+  isAccepted: boolean
+  json: Json
+  at: number
+}
+
+export type EntryContent = Omit<Entry, 'key' | 'at'>
+
+export const newEntry = (content: EntryContent): Entry => ({ ...content, key: mintKey(), at: Date.now() })
+
+export const isPending = ({ outcome, refusal }: Entry): boolean => outcome === undefined && refusal === undefined
+
+export const isReceipt = ({ outcome, refusal }: Entry): boolean => outcome !== undefined && refusal === undefined
+
+/** The version of the change that the entry made; undefined if it has made none. */
+export const versionOf = ({ outcome }: Entry): number | undefined =>
+  (outcome?.json.version ?? outcome?.json.change) as number | undefined
+
+/** The error of an addition that concerns its text, and so belongs at the field. */
+export const findTextError = ({ json }: Outcome): string | undefined =>
+  (json.fields as { entry?: string } | undefined)?.entry
 
 /** A temporary id for a new item, until a server assigns one. */
 export const idOfNew = (key: string, place: number): string => `${key}_${place}`
 
 export const isNew = (id: string): boolean => id.includes('_')
 
-/** Whether the entry depends on the one with this key: it undoes it, or changes its item. */
-export const isAbout = ({ fields }: Entry, key: string): boolean =>
-  Object.values(fields).some(value => value.includes(key))
-
-/**
- * Replaces placeholders with the numbers in a server's answer: `KEY` with the change's version, `KEY_0` with the id of the
- * first item that it added.
- */
-export function withNumbers(entry: Entry, key: string, { version, change, ids }: Record<string, unknown>): Entry {
-  if (!isAbout(entry, key)) return entry
-  const items = (ids ?? []) as (number | null)[]
-  const number = (_: string, place?: string) =>
-    String((place === undefined ? (version ?? change) : items[Number(place)]) ?? '')
-  const named = new RegExp(`${key}(?:_(\\d+))?`, 'g')
-  const fields = Object.entries(entry.fields).map(([name, value]) => [name, value.replace(named, number)])
-  return { ...entry, fields: Object.fromEntries(fields) }
-}
-
 /** The ids of the items that an entry changes. */
-export const itemsOf = ({ action, fields: { done = '', open = '', id = '', step = '' } }: Entry): string[] =>
-  [done, open, id, step.replace(/:.*/, ''), /^artigo\/(\d+)/.exec(action)?.[1] ?? ''].filter(Boolean)
+export function itemsOf({ action, fields, after = [] }: Entry): string[] {
+  const { done, open, id, step, was = '' } = fields
+  const named = [done, open, id, step, ...was.split(','), /^artigo\/(\d+)/.exec(action)?.[1]]
+  return [...named.flatMap(text => text?.replace(/[:=].*/, '') || []), ...after.map(row => row.id)]
+}

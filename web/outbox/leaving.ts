@@ -1,24 +1,26 @@
-import { accountOfPage, endsSession } from '../shared/account.ts'
-import { sleep } from '../shared/ask.ts'
-import { outbox } from './page.ts'
-import { storedEntries } from './storage.ts'
+import { endsSession } from '../shared/account.ts'
+import { sleep } from '../shared/request.ts'
+import { isReceipt } from './entry.ts'
+import { deleteReceipts, outbox, store } from './page.ts'
 
 /** How long signing out waits for the outbox. */
-const SENT_WITHIN_MS = 5_000
+const SEND_TIMEOUT_MS = 5_000
+
+const mayHaveEntries = (): boolean => store.hasReadFailed || !store.entries.every(isReceipt)
 
 /** Sends the outbox before signing out. If entries remain, the first press only warns that they stay on this device. */
 async function leave(form: HTMLFormElement): Promise<void> {
-  await Promise.race([outbox.send(), sleep(SENT_WITHIN_MS)])
-  const waiting = form.querySelector<HTMLElement>('[data-waiting]')
-  // On a slow device the outbox may not have looked yet.
-  const left = await storedEntries()
-  if (waiting?.hidden && left.some(({ account }) => account === accountOfPage())) {
-    waiting.hidden = false
+  await Promise.race([outbox.send(), sleep(SEND_TIMEOUT_MS)])
+  const warning = form.querySelector<HTMLElement>('[data-waiting]')
+  await store.read()
+  if (warning?.hidden && !outbox.entries.every(isReceipt)) {
+    warning.hidden = false
     return
   }
-  if (left.length > 0) {
-    const field = document.createElement('input')
-    form.append(Object.assign(field, { type: 'hidden', name: 'kept', value: '1' }))
+  // Without this field the response clears the browser's storage.
+  if (mayHaveEntries()) {
+    await deleteReceipts(() => true)
+    form.append(Object.assign(document.createElement('input'), { type: 'hidden', name: 'kept', value: '1' }))
   }
   form.submit()
 }
@@ -33,7 +35,7 @@ addEventListener('submit', event => {
 /** The login page says that changes are waiting. This corrects it if none are left. */
 const promise = document.querySelector<HTMLElement>('[data-gone]')
 if (promise) {
-  void storedEntries().then(entries => {
-    if (entries.length === 0) promise.textContent = promise.dataset.gone ?? ''
+  void store.read().then(() => {
+    if (!mayHaveEntries()) promise.textContent = promise.dataset.gone ?? ''
   })
 }

@@ -1,27 +1,40 @@
 import { accountOfPage, signIn, takeToken } from '../shared/account.ts'
-import { Outbox } from './outbox.ts'
+import type { ListCopy } from './effects.ts'
+import { type Entry, isReceipt } from './entry.ts'
+import { MAX_PENDING, Outbox } from './outbox.ts'
+import { EntryStore } from './storage.ts'
+
+/** The account of entries that were made with a guest link. The link itself is their `list`. */
+const GUEST = 'guest'
+/** Other tabs may show an older copy of a list for this long. */
+const KEEP_RECEIPTS_MS = 7 * 24 * 60 * 60_000
 
 const listeners: (() => void)[] = []
 
-/** Calls `act` whenever something was noted, sent, or found to be waiting. */
-export const onOutboxChange = (act: () => void): void => void listeners.push(act)
+/** Calls `listener` whenever the outbox's entries or its state may have changed. */
+export const onOutboxChange = (listener: () => void): void => void listeners.push(listener)
 
-/** The signed-in account's outbox. */
-export const outbox = new Outbox(accountOfPage(), {
-  token: () => document.querySelector<HTMLInputElement>('input[name="csrf_token"]')?.value ?? '',
-  takeToken,
-  signedOut() {
+export const store = new EntryStore()
+
+/** The outbox of the page's account, or of guests. */
+export const outbox = new Outbox(document.querySelector('guest-list') ? GUEST : accountOfPage(), store, {
+  getToken: () => document.querySelector<HTMLInputElement>('input[name="csrf_token"]')?.value ?? '',
+  setToken: takeToken,
+  onSignedOut() {
     // Only a list's page goes to the login by itself.
     if (document.querySelector('item-list')) goToLogin()
   },
-  changed() {
-    if (outbox.isAway) void sendInBackground()
-    for (const act of listeners) act()
+  onChange() {
+    if (outbox.isOffline) void sendInBackground()
+    for (const listener of listeners) listener()
   }
 })
 
+/** Whether leaving the page would lose a change or a notice. */
+export const hasUnstoredEntries = (): boolean => !store.volatile.every(isReceipt)
+
 /** The login says whether something waits for it. Where somebody else is signed in, the next page does. */
-export const goToLogin = (): void => signIn(outbox.waiting.length > 0 ? outbox.isLasting : undefined)
+export const goToLogin = (): void => signIn(outbox.pending.length > 0 ? !hasUnstoredEntries() : undefined)
 
 /** Uses Background Sync, where it exists, so that the worker sends the entries even after the page is closed. */
 async function sendInBackground(): Promise<void> {
@@ -30,13 +43,32 @@ async function sendInBackground(): Promise<void> {
   await sync?.register('outbox').catch(() => {})
 }
 
-/** There was no signal: this is the page as the browser had kept it (web/worker.ts). */
-export const isSaved = (): boolean => document.body.dataset.saved !== undefined
+/** Whether the service worker served this page from its cache (web/worker.ts). */
+export const isCachedPage = (): boolean => document.body.dataset.saved !== undefined
+
+/** When this page, or the cached one that it is, was requested. */
+export const pageRequestedAt = Number(document.body.dataset.saved ?? Date.now() - performance.now())
+
+export const deleteReceipts = (isObsolete: (receipt: Entry, index: number, all: Entry[]) => boolean): Promise<void> =>
+  store.update(entries => {
+    const obsolete = new Set(entries.filter(isReceipt).filter(isObsolete))
+    return entries.filter(entry => !obsolete.has(entry))
+  })
+
+/** Deletes the receipts that no copy of this list needs any more, and those of other accounts, whose copies are gone. */
+export function pruneReceipts({ paths, requestedAt }: ListCopy): Promise<void> {
+  const isOfOther = ({ account }: Entry) => outbox.account !== GUEST && ![GUEST, outbox.account].includes(account)
+  const isOld = ({ list, outcome }: Entry) =>
+    paths.includes(list) && Number(outcome?.at) < requestedAt - KEEP_RECEIPTS_MS
+  return deleteReceipts((entry, index, all) => isOfOther(entry) || isOld(entry) || index < all.length - MAX_PENDING)
+}
 
 /** Sends what waits: now, and whenever there may be a connection again. */
 export function startOutbox(): void {
-  if (!accountOfPage()) return
+  if (!outbox.account) return
   const send = () => {
+    // Sending may have to wait for another tab's lock.
+    void store.read()
     if (!document.hidden) void outbox.send()
   }
   send()

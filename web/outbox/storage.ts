@@ -1,68 +1,170 @@
-import { type DBSchema, type IDBPDatabase, openDB } from 'idb'
-import { sleep } from '../shared/ask.ts'
-import type { Entry } from './entry.ts'
+import { Database } from './database.ts'
+import { type Entry, isPending, isReceipt } from './entry.ts'
 
-interface Schema extends DBSchema {
-  entries: { key: number; value: Entry }
+type Entries = readonly Entry[]
+/** By key. Null stands for a deletion. */
+type Writes = Map<string, Entry | null>
+
+/** Release 1.0 knows no receipts. It ignores a refused entry of another account, so they are stored as that. */
+const RECEIPT_PREFIX = 'receipt:'
+
+const toRecord = (entry: Entry): Entry =>
+  isReceipt(entry) ? { ...entry, account: RECEIPT_PREFIX + entry.account, refusal: '' } : entry
+
+function fromRecord(record: Entry): Entry {
+  if (!record.account.startsWith(RECEIPT_PREFIX)) return record
+  const { refusal: _, ...entry } = record
+  return { ...entry, account: record.account.slice(RECEIPT_PREFIX.length) }
 }
-export type Stored = Entry & { id: number }
 
-/** Safari 14 may never answer, nor refuse. */
-const OPEN_WITHIN_MS = 10_000
+/** An entry only moves on: from pending to rejected, and from either to accepted. */
+const progressOf = (entry: Entry): number => (entry.outcome?.isAccepted ? 2 : Number(!isPending(entry)))
 
-async function open(): Promise<IDBPDatabase<Schema> | undefined> {
-  try {
-    const opening = openDB<Schema>('carrinho', 1, {
-      upgrade: db => void db.createObjectStore('entries', { keyPath: 'id', autoIncrement: true })
+/** Applies writes that were not stored to the records, unless another tab has moved an entry further or removed it. */
+function merge(stored: Entries, writes: Writes): Entries {
+  const merged = new Map<string, Entry>()
+  for (const entry of stored) if (!merged.has(entry.key)) merged.set(entry.key, entry)
+  for (const [key, write] of writes) {
+    const entry = merged.get(key)
+    if (!write) merged.delete(key)
+    else if (!entry) {
+      if (write.id === undefined) merged.set(key, write)
+    } else if (progressOf(write) >= progressOf(entry)) merged.set(key, { ...write, id: entry.id })
+  }
+  return Array.from(merged.values())
+}
+
+/** The records to write, and those to delete, in order to turn `stored` into `wanted`. */
+function compare(stored: Entries, wanted: Entries): { changed: Entries; deleted: Entries } {
+  const [unchanged, ids] = [new Set(stored), new Set(wanted.map(({ id }) => id))]
+  return { changed: wanted.filter(entry => !unchanged.has(entry)), deleted: stored.filter(({ id }) => !ids.has(id)) }
+}
+
+/**
+ * The entries of all accounts on this device, which tabs and the service worker share. A failed read leaves what was read
+ * before. A failed write stays in memory, and is tried again with every later operation.
+ */
+export class EntryStore {
+  hasReadFailed = false
+  private readonly listeners: (() => void)[] = []
+  private readonly database = new Database()
+  private readonly channel =
+    typeof BroadcastChannel === 'undefined' ? undefined : new BroadcastChannel('carrinho-outbox')
+  private stored: Entries = []
+  private unstored: Writes = new Map()
+  /** New entries whose write is in progress. */
+  private readonly adding: Writes = new Map()
+  private isOutdated = true
+  private queue: Promise<unknown> = Promise.resolve()
+
+  constructor() {
+    this.channel?.addEventListener('message', () => {
+      this.isOutdated = true
+      void this.read()
     })
-    return await Promise.race([opening, sleep(OPEN_WITHIN_MS).then(() => undefined)])
-  } catch {
-    return undefined
   }
-}
 
-let opened: ReturnType<typeof open> | undefined
-const database = () => {
-  opened ??= open()
-  return opened
-}
-
-/** The fallback when IndexedDB is off or full; it is lost with the page. Its ids sort after all stored ones. */
-const inPage = new Map<number, Stored>()
-let nextInPage = 2 ** 50
-
-/** Whether all that waits outlives this page. */
-export const isLasting = (): boolean => inPage.size === 0
-
-/** The entries of all accounts, the oldest first. */
-export async function storedEntries(): Promise<Stored[]> {
-  const db = await database()
-  const kept = (await db?.getAll('entries').catch(() => [])) ?? []
-  return [...(kept as Stored[]), ...Array.from(inPage.values())]
-}
-
-export async function addEntry(entry: Entry): Promise<void> {
-  try {
-    const db = await database()
-    if (!db) throw new Error('there is no storage')
-    const change = db.transaction('entries', 'readwrite')
-    const adding = change.store.add(entry)
-    // Commits at once, as the page may be closing. Safari has `commit` from 15 on.
-    if ('commit' in change) change.commit()
-    entry.id = await adding
-    await change.done
-  } catch {
-    entry.id = nextInPage
-    nextInPage += 1
-    inPage.set(entry.id, entry as Stored)
+  /** Calls `listener` after each operation. */
+  subscribe(listener: () => void): void {
+    this.listeners.push(listener)
   }
-}
 
-export async function changeEntry(entry: Stored): Promise<void> {
-  if (inPage.has(entry.id)) inPage.set(entry.id, entry)
-  else await (await database())?.put('entries', entry).catch(() => {})
-}
+  /** The last read failed, and the records may have changed since the one before. */
+  get isUnknown(): boolean {
+    return this.hasReadFailed && this.isOutdated
+  }
 
-export async function removeEntry({ id }: Stored): Promise<void> {
-  if (!inPage.delete(id)) await (await database())?.delete('entries', id).catch(() => {})
+  /** The oldest first. */
+  get entries(): Entries {
+    const known = merge(this.stored, this.unstored)
+    return [
+      ...known,
+      ...[...this.adding].flatMap(([key, entry]) => (known.some(one => one.key === key) ? [] : (entry ?? [])))
+    ]
+  }
+
+  /** The entries that exist only in this page's memory. */
+  get volatile(): Entries {
+    return Array.from(this.unstored.values()).flatMap(entry => (entry && entry.id === undefined ? entry : []))
+  }
+
+  get needsRetry(): boolean {
+    return !this.database.isDisabled && (this.hasReadFailed || this.unstored.size > 0)
+  }
+
+  /** Starts the write at once, as the page may be closing, unless that would overtake an entry that is not stored. */
+  add(entry: Entry): Promise<void> {
+    this.adding.set(entry.key, entry)
+    const writing =
+      this.volatile.length === 0 &&
+      this.database.transact('readwrite', async transaction => {
+        const id = transaction.store.add(entry)
+        // Safari has `commit` from 15 on.
+        if ('commit' in transaction) transaction.commit()
+        return id
+      })
+    return this.enqueue(async () => {
+      const id = await writing
+      this.adding.delete(entry.key)
+      if (typeof id !== 'number') return void this.unstored.set(entry.key, entry)
+      if (!this.stored.some(({ key }) => key === entry.key)) this.stored = [...this.stored, { ...entry, id }]
+      this.channel?.postMessage('changed')
+    })
+  }
+
+  /** Stops following other tabs, and so stops retrying writes. */
+  close(): void {
+    this.channel?.close()
+  }
+
+  read(): Promise<void> {
+    return this.update(entries => entries)
+  }
+
+  /** Replaces the entries in one transaction. `change` must return unchanged entries as they are, and may run twice. */
+  update(change: (entries: Entries) => Entries): Promise<void> {
+    return this.enqueue(async () => {
+      const written = await this.database.transact('readwrite', async ({ store }) => {
+        const stored = (await store.getAll()).map(fromRecord)
+        const wanted = change(merge(stored, this.unstored))
+        const { changed, deleted } = compare(stored, wanted)
+        const [ids] = await Promise.all([
+          Promise.all(changed.map(entry => store.put(toRecord(entry)))),
+          ...deleted.map(({ id }) => store.delete(id as number))
+        ])
+        const entries = wanted.map(entry => (entry.id ? entry : { ...entry, id: ids[changed.indexOf(entry)] }))
+        return { entries, hasChanged: changed.length + deleted.length > 0 }
+      })
+      if (!written) return this.updateInMemory(change)
+      this.stored = written.entries
+      this.unstored = new Map()
+      this.hasReadFailed = this.isOutdated = false
+      if (written.hasChanged) this.channel?.postMessage('changed')
+    })
+  }
+
+  /** A full storage can still be read, and still deletes. */
+  private async updateInMemory(change: (entries: Entries) => Entries): Promise<void> {
+    const records = await this.database.transact('readonly', ({ store }) => store.getAll())
+    if (records) this.stored = records.map(fromRecord)
+    this.hasReadFailed = !records && !this.database.isDisabled
+    this.isOutdated &&= this.hasReadFailed
+    const { changed, deleted } = compare(this.stored, change(merge(this.stored, this.unstored)))
+    this.unstored = new Map([
+      ...deleted.map(({ key }): [string, null] => [key, null]),
+      ...changed.map((entry): [string, Entry] => [entry.key, entry])
+    ])
+    if (deleted.length === 0) return
+    await this.database.transact('readwrite', ({ store }) =>
+      Promise.all(deleted.map(({ id }) => store.delete(id as number)))
+    )
+  }
+
+  private enqueue(operation: () => Promise<void>): Promise<void> {
+    const done = this.queue.then(operation).then(() => {
+      for (const listener of this.listeners) listener()
+    })
+    this.queue = done.catch(() => {})
+    return done
+  }
 }

@@ -1,4 +1,4 @@
-import { askOnce, readJson } from './ask.ts'
+import { isSignedOut, readJson, requestSite, withJitter } from './request.ts'
 
 /** The server says something every 3 s (src/features/live/stream.ts). */
 const silentMs = 8_000
@@ -14,15 +14,20 @@ export interface ListVersion {
 /**
  * Calls `tell` for each change of the account's lists, and when the list `own` is gone. The stream is open only while the
  * page is visible, as all tabs share six connections to a site. If a proxy cuts or buffers the stream, this polls once and
- * then retries the stream, with backoff.
+ * then retries the stream, with backoff. `onSession` learns when the session has ended, and when there is one again.
  */
-export function watchLists(own: () => number, tell: (news: ListVersion) => void): void {
+export function watchLists(
+  own: () => number,
+  tell: (news: ListVersion) => void,
+  onSession: (hasEnded: boolean) => void
+): void {
   let source: EventSource | undefined
   let timer: number | undefined
   let waitMs = firstWaitMs
 
   /** `lists` is complete, so this page's list is gone if it is missing there. */
   const compare = (lists: readonly ListVersion[]) => {
+    onSession(false)
     if (!lists.some(({ list }) => list === own())) tell({ list: own(), version: null })
   }
   const later = (act: () => void, ms: number) => {
@@ -36,15 +41,16 @@ export function watchLists(own: () => number, tell: (news: ListVersion) => void)
   }
   const fail = async () => {
     close()
-    const answer = await askOnce('/eventos', { headers: { accept: 'application/json' }, withinMs: silentMs })
-    // Opened again meanwhile; or nobody is signed in, which the next tap finds out.
-    if (source || document.hidden || answer?.status === 401) return
-    if (answer?.ok) {
-      const lists = readJson(answer).lists as ListVersion[]
+    const response = await requestSite('/eventos', { headers: { accept: 'application/json' }, timeoutMs: silentMs })
+    // It was opened again meanwhile.
+    if (source || document.hidden) return
+    if (response && isSignedOut(response)) onSession(true)
+    const lists = response && (readJson(response).lists as ListVersion[] | undefined)
+    if (Array.isArray(lists)) {
       for (const news of lists) tell(news)
       compare(lists)
     }
-    later(open, waitMs * (0.75 + Math.random() / 2))
+    later(open, withJitter(waitMs))
     waitMs = Math.min(2 * waitMs, longestWaitMs)
   }
   const open = () => {

@@ -37,7 +37,7 @@ export class Tab {
   async navigate(request: HttpRequest): Promise<void> {
     const { device } = this
     const { worker, network } = device
-    const navigation = {}
+    const navigation = { requestedAt: device.clock.now }
     this.navigation = navigation
     this.target = request.url
     const headers = new Headers({ accept: 'text/html,application/xhtml+xml' })
@@ -52,7 +52,8 @@ export class Tab {
     if (!response) return
     const page: Page = new Page(device, {
       url: request.url,
-      html: response.body,
+      html: response.content,
+      requestedAt: navigation.requestedAt,
       isControlled,
       isHidden: () => device.activeTab !== this,
       navigate: next => void this.navigate(next),

@@ -38,7 +38,7 @@ export class EventStream extends EventTarget {
     const request = createRequest('/eventos', { headers: new Headers({ accept: 'application/json' }) })
     const response = await this.network.fetch(request).catch(() => undefined)
     if (this.readyState === CLOSED || !this.realm.isAlive) return
-    if (response?.ok && response.body.startsWith('{"lists"')) return this.emitChanges(response)
+    if (response?.ok && response.content.startsWith('{"lists"')) return this.emitChanges(response)
     // A browser reconnects after a network error, but not after a response that is no stream.
     if (response) this.close()
     this.versions = undefined
@@ -46,8 +46,8 @@ export class EventStream extends EventTarget {
     this.realm.setTimeout(() => void this.poll(), INTERVAL_MS)
   }
 
-  private emitChanges({ body }: HttpResponse): void {
-    const lists: { list: number; version: number }[] = JSON.parse(body).lists
+  private emitChanges({ content }: HttpResponse): void {
+    const lists: { list: number; version: number }[] = JSON.parse(content).lists
     const before = this.versions
     this.versions = new Map(lists.map(({ list, version }) => [list, version]))
     for (const { list, version } of lists) if (before?.get(list) !== version) this.emit('list', { list, version })

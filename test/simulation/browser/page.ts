@@ -16,6 +16,7 @@ export interface PageHost extends Platform {
 interface PageOptions {
   url: string
   html: string
+  requestedAt: number
   /** The service worker handled the navigation. */
   isControlled: boolean
   isHidden(): boolean
@@ -44,7 +45,7 @@ export class Page {
     virtualConsole.on('jsdomError', error => this.realm.isAlive && host.reportError(error))
     this.window = new JSDOM(options.html, { url: options.url, virtualConsole }).window
     this.document = this.window.document
-    this.realm = new Realm(host, request => this.fetch(request), options.onKilled)
+    this.realm = new Realm(host, request => this.fetch(request), options.onKilled, options.requestedAt)
     this.addBrowserApis(options)
     if (host.worker) this.addServiceWorkerApi(host.worker)
     void this.runScript()
@@ -78,7 +79,7 @@ export class Page {
       const response = await this.realm.guard(() => this.fetch(createRequest(path)))
       if (!response.headers.get('content-type')?.includes('javascript')) throw new TypeError('Not a script')
       try {
-        return this.realm.run(response.body, this.window)
+        return this.realm.run(response.content, this.window)
       } catch (error) {
         this.host.reportError(error)
         throw error

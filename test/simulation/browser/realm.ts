@@ -46,12 +46,16 @@ export class Realm {
   private readonly channels = new Set<EventTarget & { onmessage?: (event: Event) => void }>()
   private operationsLeft = Number.POSITIVE_INFINITY
 
-  constructor(platform: Platform, fetch: (request: HttpRequest) => Promise<HttpResponse>, onKilled: () => void) {
+  constructor(
+    platform: Platform,
+    fetch: (request: HttpRequest) => Promise<HttpResponse>,
+    onKilled: () => void,
+    startedAt = platform.clock.now
+  ) {
     this.platform = platform
     this.onKilled = onKilled
     platform.realms.add(this)
     const { clock, storage, locks } = platform
-    const startedAt = clock.now
     this.globals = {
       ...indexedDbClasses,
       URL,

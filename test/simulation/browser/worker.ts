@@ -29,7 +29,7 @@ export class ServiceWorkerHost {
     if (this.isActive) return
     const response = await this.network.fetch(createRequest(url))
     if (!response.headers.get('content-type')?.includes('javascript')) throw new TypeError('Not a script')
-    this.source = response.body
+    this.source = response.content
     for (const type of ['install', 'activate']) void this.dispatch(type)
   }
 

@@ -1,0 +1,89 @@
+// Helpers for the tests of the outbox and the offline copy.
+
+import assert from 'node:assert/strict'
+import type { TestContext } from 'node:test'
+import type { Locator, Page } from 'playwright-core'
+import { type HttpProxy, httpProxy } from '../helper/http-proxy.ts'
+import { eventually } from '../helper.ts'
+import { openList, quickButton, quickField, say } from './browser.ts'
+
+export const items = ['Sal', 'Pão', 'Leite', 'Ovos'].map(tipo => ({ tipo }))
+
+/** Waits until the service worker has cached the list, and what it needs. */
+export const seeCached = (page: Page): Promise<void> =>
+  eventually(async () => {
+    const cached = (await page.evaluate(`(async () => {
+      const names = []
+      for (const name of await caches.keys())
+        for (const { url } of await (await caches.open(name)).keys()) names.push(new URL(url).pathname)
+      return names
+    })()`)) as string[]
+    for (const part of [/^\/carrinho\/$/, /^\/sem-ligacao$/, /\/app\./, /\/main\./, /\/morph\./, /\/hints\./])
+      assert.ok(
+        cached.some(name => part.test(name)),
+        `${part} is not among ${cached}`
+      )
+  })
+
+/** Opens a list behind a proxy. With the service worker, it waits until the list is cached. */
+export async function openBehindProxy(
+  t: TestContext,
+  site: Parameters<typeof openList>[1],
+  options: Parameters<typeof openList>[2] = {}
+) {
+  const proxy = await httpProxy(t, site.server.port)
+  const opened = await openList(t, site, { items, baseURL: proxy.url, losesConnections: true, ...options })
+  if (options.serviceWorkers === 'allow') await seeCached(opened.page)
+  return { ...opened, proxy }
+}
+
+export const disconnect = (proxy: HttpProxy): void => proxy.intercept(() => 'drop')
+
+/** A tap on a row that has just moved is ignored. */
+export const waitUntilTappable = (page: Page): Promise<void> => page.waitForTimeout(500)
+
+/** Opens a page that the service worker serves from its cache. */
+export async function openCached(page: Page, path = '/carrinho/'): Promise<void> {
+  await page.goto(path)
+  await page.getByText(say('list.js.savedAt', { time: '' }).slice(0, 20)).waitFor()
+  await waitUntilTappable(page)
+}
+
+export async function add(page: Page, text: string): Promise<void> {
+  await quickField(page).fill(text)
+  await quickButton(page).click()
+}
+
+export const seeWaiting = (page: Page, count: number): Promise<void> =>
+  page.locator('outbox-state').getByText(say('list.js.unsentCount', { count })).waitFor()
+
+/** A notice above the list. */
+export const notice = (page: Page, hasText: string): Locator => page.locator('#questions p', { hasText })
+
+export const press = (within: Locator, name: string): Promise<void> =>
+  within.getByRole('button', { name, exact: true }).click()
+
+/** Runs the worker's Background Sync, as the browser does when the connection returns. */
+export async function syncInBackground(page: Page, origin: string): Promise<void> {
+  const devtools = await page.context().newCDPSession(page)
+  const registered = new Promise<string>(resolve =>
+    devtools.on('ServiceWorker.workerRegistrationUpdated', ({ registrations }) => {
+      const found = registrations.find(({ scopeURL }) => scopeURL === `${origin}/`)
+      if (found) resolve(found.registrationId)
+    })
+  )
+  await devtools.send('ServiceWorker.enable')
+  const registrationId = await registered
+  await devtools.send('ServiceWorker.dispatchSyncEvent', { origin, registrationId, tag: 'outbox', lastChance: false })
+}
+
+/** Writes entries into IndexedDB as they are. */
+export const storeEntries = (page: Page, entries: object[]): Promise<unknown> =>
+  page.evaluate(`new Promise(resolve => {
+    const opening = indexedDB.open('carrinho', 1)
+    opening.onsuccess = () => {
+      const transaction = opening.result.transaction('entries', 'readwrite')
+      for (const entry of ${JSON.stringify(entries)}) transaction.objectStore('entries').add(entry)
+      transaction.oncomplete = () => resolve(opening.result.close())
+    }
+  })`)

@@ -1,0 +1,131 @@
+import assert from 'node:assert/strict'
+import { describe, test } from 'node:test'
+import type { ProxyResponse } from '../helper/http-proxy.ts'
+import { eventually, photo } from '../helper.ts'
+import {
+  amountButton,
+  browserSite,
+  isMarked,
+  markWindow,
+  pressInPanel,
+  refreshList,
+  say,
+  seeNothingWaits,
+  seeSaved,
+  seeSent,
+  suiteOptions,
+  tickBox
+} from './browser.ts'
+import { add, notice, openBehindProxy, openCached, press, seeWaiting, waitUntilTappable } from './outbox.ts'
+
+const html = { 'content-type': 'text/html' }
+const cdn = { 'x-served-by': 'cache-lis1490045-LIS' }
+const notFound = { status: 404, body: '404 page not found' }
+const loginPage = {
+  status: 200,
+  body: '<!doctype html><link rel="icon" href="data:,"><h1>Single sign-on</h1>',
+  headers: html
+}
+const RESPONSES: Record<string, ProxyResponse> = {
+  'a proxy’s 404': notFound,
+  'a proxy’s login page': loginPage,
+  'a CDN’s 404 with X-Served-By': { ...notFound, headers: { ...html, ...cdn } },
+  'a CDN’s JSON with X-Served-By': { status: 200, body: '{"status":"ok"}', headers: cdn }
+}
+
+describe('a response that is not the application’s', suiteOptions, () => {
+  const site = browserSite()
+
+  for (const [name, response] of Object.entries(RESPONSES)) {
+    test(`${name} neither confirms nor rejects a change, and does not replace the list`, async t => {
+      const { page, client, proxy } = await openBehindProxy(t, site)
+      await markWindow(page)
+      proxy.intercept(({ url }) => (url?.startsWith('/static/') ? undefined : response))
+      await tickBox(page, 'Leite').click()
+      await seeWaiting(page, 1)
+      await add(page, 'pilhas')
+      await seeWaiting(page, 2)
+      await refreshList(page)
+      assert.ok(await isMarked(page))
+      assert.ok(await tickBox(page, 'Leite').isChecked())
+      proxy.intercept()
+      await seeSent(page, 2)
+      await seeSaved(client, ['5 Sal', '5 Pão', '✓ 5 Leite', '5 Ovos', '1 pilhas'])
+    })
+  }
+
+  test('a reload shows the cached list in place of a 404, but reaches a proxy’s login', async t => {
+    const { page, client, proxy } = await openBehindProxy(t, site, { serviceWorkers: 'allow' })
+    proxy.intercept(() => RESPONSES['a CDN’s 404 with X-Served-By'])
+    await openCached(page)
+    await tickBox(page, 'Leite').click()
+    await seeWaiting(page, 1)
+    proxy.intercept(() => loginPage)
+    await press(notice(page, say('list.js.intercepted')), say('list.js.reload'))
+    await page.getByRole('heading', { name: 'Single sign-on' }).waitFor()
+    proxy.intercept()
+    await page.reload()
+    await seeSaved(client, ['5 Sal', '5 Pão', '✓ 5 Leite', '5 Ovos'])
+  })
+
+  test('a proxy’s login page is not cached as a script', async t => {
+    const { page, proxy } = await openBehindProxy(t, site, { serviceWorkers: 'allow' })
+    const load = () => page.evaluate("fetch('/static/guest.AAAAAAAA.js').then(response => response.text())")
+    proxy.intercept(() => loginPage)
+    assert.equal(await load(), loginPage.body)
+    proxy.intercept()
+    assert.match(String(await load()), /guest-list/)
+  })
+
+  for (const choice of ['list.js.retry', 'list.js.discard'] as const) {
+    test(`a picture over the proxy’s size limit blocks no other item, and offers "${say(choice)}"`, async t => {
+      const { page, client, proxy } = await openBehindProxy(t, site)
+      await page.locator('#quick textarea').focus()
+      await page.locator('quick-hints:defined').waitFor({ state: 'attached' })
+      await page.context().setOffline(true)
+      await amountButton(page, 'Pão').click()
+      await page.locator('.panel a').click()
+      await page
+        .locator('.editor [type="file"]')
+        .setInputFiles({ name: 'a.jpg', mimeType: 'image/jpeg', buffer: await photo() })
+      await seeWaiting(page, 1)
+      await pressInPanel(page, 'Pão', 'list.more')
+      await page.keyboard.press('Escape')
+      await tickBox(page, 'Leite').click()
+      await seeWaiting(page, 3)
+      const tooLarge = { status: 413, body: '<h1>413 Request Entity Too Large</h1>', headers: html }
+      proxy.intercept(({ url }) => (url?.endsWith('/fotografias') ? tooLarge : undefined))
+      await page.context().setOffline(false)
+      await seeSaved(client, ['5 Sal', '5 Pão', '✓ 5 Leite', '5 Ovos'])
+
+      const stuck = notice(page, say('list.js.stuck', { type: 'Pão', reason: say('list.js.blocked') }))
+      await page.reload()
+      await stuck.waitFor()
+      await waitUntilTappable(page)
+      if (choice === 'list.js.retry') {
+        // The proxy lets the picture through from the press on, so that no retry of the outbox's own takes the button away.
+        await page.exposeFunction('raiseLimit', () => proxy.intercept())
+        await page.evaluate("addEventListener('click', () => raiseLimit(), true)")
+      }
+      await press(stuck, say(choice))
+      await seeSaved(client, ['5 Sal', '6 Pão', '✓ 5 Leite', '5 Ovos'])
+      await seeNothingWaits(page)
+      await eventually(async () =>
+        assert.equal(await page.locator('#items a.ph').count(), Number(choice === 'list.js.retry'))
+      )
+    })
+  }
+
+  test('a picture that an item’s own page sends to a proxy’s login waits in the outbox', async t => {
+    const { page, client, proxy } = await openBehindProxy(t, site)
+    const [item] = await client.items()
+    await page.goto(`/carrinho/artigo/${item?.id}/fotografias`)
+    await page.locator('[type="file"]').setInputFiles({ name: 'a.jpg', mimeType: 'image/jpeg', buffer: await photo() })
+    proxy.intercept(() => loginPage)
+    await page.locator('picture-form .send').click()
+    await page.getByText(say('picture.js.kept')).waitFor()
+    proxy.intercept()
+    await page.goto('/carrinho/')
+    await page.locator('#items a.ph').waitFor()
+  })
+})

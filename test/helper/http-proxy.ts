@@ -1,0 +1,68 @@
+import { once } from 'node:events'
+import { createServer, type IncomingMessage, type OutgoingHttpHeaders, request } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { defer, type Scope } from './scope.ts'
+
+export interface ProxyResponse {
+  status: number
+  body: string
+  headers?: OutgoingHttpHeaders
+}
+
+export interface HttpProxy {
+  url: string
+  /** The port of the server behind it. */
+  target: number
+  /** Each request that it received, as `POST /path`. */
+  requests: string[]
+  /**
+   * Decides on each later request: a response of the proxy's own, `drop` to close the connection, or undefined to forward it.
+   * Open event streams are closed.
+   */
+  intercept(decide?: (request: IncomingMessage) => ProxyResponse | 'drop' | undefined): void
+}
+
+/** A reverse proxy that can respond in the server's place. Unlike Playwright's routes it also sees a service worker's requests. */
+export async function httpProxy(t: Scope, target: number): Promise<HttpProxy> {
+  let decide: Parameters<HttpProxy['intercept']>[0]
+  const streams = new Set<IncomingMessage>()
+  const server = createServer((incoming, outgoing) => {
+    const { method, url: path, headers } = incoming
+    proxy.requests.push(`${method} ${path}`)
+    const own = decide?.(incoming)
+    if (own === 'drop') return void incoming.socket.destroy()
+    if (own) {
+      incoming.resume().once('end', () => outgoing.writeHead(own.status, own.headers).end(own.body))
+      return
+    }
+    if (headers.accept === 'text/event-stream') streams.add(incoming)
+    const forwarded = request(
+      { host: '127.0.0.1', port: proxy.target, method, path, headers, agent: false },
+      response => {
+        outgoing.writeHead(response.statusCode ?? 502, response.headers).flushHeaders()
+        response.on('error', () => outgoing.destroy()).pipe(outgoing)
+      }
+    )
+    forwarded.on('error', () => outgoing.destroy())
+    outgoing.once('close', () => {
+      streams.delete(incoming)
+      forwarded.destroy()
+    })
+    incoming.pipe(forwarded)
+  }).listen(0, '127.0.0.1')
+  await once(server, 'listening')
+  defer(t, () => {
+    server.close()
+    server.closeAllConnections()
+  })
+  const proxy: HttpProxy = {
+    url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
+    target,
+    requests: [],
+    intercept(next) {
+      decide = next
+      for (const stream of streams) stream.socket.destroy()
+    }
+  }
+  return proxy
+}

@@ -1,0 +1,79 @@
+// The offline copies: the overview of lists, and each list without a shop filter, of the account that signed in last.
+
+import { isOurPage, readResponse } from '../shared/request.ts'
+
+/** The name of a page cache is this prefix and the account's id. */
+const PAGES = 'pages-'
+/** The home page, and the manifest's `start_url`, which the server redirects to the list that was open last. */
+const START_PATHS = ['/', '/listas/ultima']
+/** How often the further pages of a long list are fetched again. It must be less than the time that receipts are kept. */
+const FURTHER_PAGES_MS = 24 * 60 * 60_000
+
+const readVersion = (html: string): string | undefined => /<item-list [^>]*(list="\d+" version="\d+")/.exec(html)?.[1]
+const readRequestTime = (html: string): number => Number(/<body data-saved="(\d+)"/.exec(html)?.[1] ?? 0)
+
+/** Drops the shop filter, which the page applies itself offline, and any text that was typed. */
+function toCacheKey(address: string): string {
+  const url = new URL(address)
+  const page = url.searchParams.get('pagina')
+  return url.origin + url.pathname + (page === null ? '' : `?pagina=${page}`)
+}
+
+async function findPageCache(): Promise<Cache | undefined> {
+  const name = (await caches.keys()).find(one => one.startsWith(PAGES))
+  return name === undefined ? undefined : caches.open(name)
+}
+
+const readCached = async (cache: Cache, key: string): Promise<string> =>
+  (await (await cache.match(key, { ignoreVary: true }))?.text()) ?? ''
+
+export async function findCachedPage(url: string): Promise<Response | undefined> {
+  const cache = await findPageCache()
+  if (!START_PATHS.includes(new URL(url).pathname)) {
+    // Release 1.0 cached each URL as it was.
+    return (await cache?.match(toCacheKey(url), { ignoreVary: true })) ?? cache?.match(url, { ignoreVary: true })
+  }
+  // A cache lists its keys in the order in which they were last written.
+  const last = ((await cache?.keys()) ?? []).filter(key => /\/(carrinho|listas\/\d+)\/$/.test(key.url)).pop()
+  return last && Response.redirect(last.url)
+}
+
+export async function deletePages(except = ''): Promise<void> {
+  for (const name of await caches.keys()) if (name.startsWith(PAGES) && name !== except) await caches.delete(name)
+}
+
+/** Stores a list's page, or deletes the copy of a list that is gone. Any page deletes the copies of other accounts. */
+export async function updatePageCache(url: string, response: Response, requestedAt: number): Promise<void> {
+  if (!/^text\/html/.test(response.headers.get('content-type') ?? '')) return void response.body?.cancel()
+  const page = await readResponse(response)
+  const [, account] = /<body[^>]* data-user="(\d+)"/.exec(page.text) ?? []
+  if (account === undefined || !isOurPage(page)) return
+  await deletePages(PAGES + account)
+  const { origin, pathname, search } = new URL(url)
+  const version = readVersion(page.text)
+  if (page.status === 404) await (await findPageCache())?.delete(url, { ignoreSearch: true, ignoreVary: true })
+  if (!page.ok || (version === undefined && pathname !== '/listas/')) return
+
+  const cache = await caches.open(PAGES + account)
+  const key = origin + pathname + search
+  if (key !== toCacheKey(url)) {
+    if (readVersion(await readCached(cache, origin + pathname)) !== version) await fetchAndCache(origin + pathname)
+    return
+  }
+  // Responses can arrive out of order.
+  const cachedAt = readRequestTime(await readCached(cache, key))
+  if (cachedAt > requestedAt && cachedAt <= Date.now()) return
+  const headers = new Headers(page.headers)
+  for (const name of ['content-encoding', 'content-length']) headers.delete(name)
+  await cache.put(key, new Response(page.text.replace('<body ', `<body data-saved="${requestedAt}" `), { headers }))
+
+  const next = /<a href="([^"]+)" rel="next"/.exec(page.text)?.[1]
+  if (next && Date.now() - readRequestTime(await readCached(cache, origin + next)) > FURTHER_PAGES_MS) {
+    await fetchAndCache(origin + next)
+  }
+}
+
+async function fetchAndCache(url: string): Promise<void> {
+  const requestedAt = Date.now()
+  await updatePageCache(url, await fetch(url), requestedAt)
+}

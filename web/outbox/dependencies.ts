@@ -1,0 +1,68 @@
+// An entry can refer to an earlier one that has no response yet: `KEY` stands for the version of its change, and `KEY_0` for
+// the id of the first item that it adds.
+
+import { fold } from '../../src/text.ts'
+import { effectsOfUndo } from './effects.ts'
+import { type AddedRow, type Entry, itemsOf, versionOf } from './entry.ts'
+
+export const refersTo = ({ fields }: Entry, key: string): boolean =>
+  Object.values(fields).some(value => value.includes(key))
+
+/** An addition that the page could not parse has its whole lines as names, so quantities and shops are cut off. */
+const namesOf = ({ name, rows = [], before = [], after = [], fields }: Entry): string[] =>
+  [name, fields.product_type, ...rows.map(row => row.type), ...[...before, ...after].map(row => row.name)].flatMap(
+    (text = '') => fold(text.replace(/^[\d\s.,]+|@.*/g, '')) || []
+  )
+
+/** The server merges items by name, so an addition concerns every item that its text names. */
+const namesItemOf = ({ fields }: Entry, other: Entry): boolean => {
+  const text = fields.entry ?? fields.linhas
+  return text !== undefined && namesOf(other).some(name => fold(text).includes(name))
+}
+
+/** Whether two entries may concern the same item, so that `later` must not be sent first. */
+export const mustFollow = (later: Entry, earlier: Entry): boolean =>
+  refersTo(later, earlier.key) ||
+  itemsOf(later).some(id => itemsOf(earlier).includes(id)) ||
+  namesItemOf(later, earlier) ||
+  namesItemOf(earlier, later)
+
+/**
+ * Replaces an entry's references to `parent`, which has its outcome or was discarded. Returns undefined if the entry only
+ * takes back something that did not happen, and a refused entry if its item cannot be identified.
+ */
+export function resolveReferences(entry: Entry, parent: Entry): Entry | undefined {
+  const { key, outcome, rows = [] } = parent
+  const { fields, before, after } = entry
+  const text = JSON.stringify({ fields, before, after })
+  if (!text.includes(key)) return entry
+  const version = outcome?.isAccepted ? versionOf(parent) : undefined
+  const allIds = (outcome?.json.ids ?? []) as (number | null)[]
+  // The server may have split the text into other items than the page did.
+  const ids = allIds.length === rows.length ? allIds : []
+
+  const undo = { ...entry, action: 'anular', fields: { version: String(version) }, after: effectsOfUndo(parent) }
+  if (fields.version === key) return version === undefined ? undefined : undo
+  if (fields.id?.startsWith(key)) {
+    const result = findResult(parent, fields.id)
+    // An item that existed before must not be deleted. The addition may have taken it out of the basket, or given it a shop.
+    if (result !== 'created' && version !== undefined && ids.length === 1) return undo
+    if (result === 'merged') return { ...entry, refusal: '' }
+    if (result !== 'created') return undefined
+  }
+  // No item has the version 0, so the server leaves it in the basket and reports that.
+  const replace = (reference: string, line?: string) =>
+    String(line === undefined ? (version ?? 0) : (ids[Number(line)] ?? reference))
+  const resolved: Entry = { ...entry, ...JSON.parse(text.replace(new RegExp(`${key}(?:_(\\d+))?`, 'g'), replace)) }
+  if (!refersTo(resolved, key)) return resolved
+  if (entry.action !== 'limpar') return { ...entry, refusal: '' }
+  const known = resolved.fields.was?.split(',').filter(item => !item.includes(key))
+  return { ...resolved, fields: { was: String(known) } }
+}
+
+/** What became of the line that a temporary id stands for. Servers of release 1.0 report no `rows`. */
+function findResult({ outcome }: Entry, id: string): AddedRow['outcome'] | undefined {
+  if (!outcome?.isAccepted) return undefined
+  const { rows, status } = outcome.json as { rows?: AddedRow[]; status: string }
+  return rows?.[Number(id.split('_')[1])]?.outcome ?? (status === 'again' ? 'present' : 'created')
+}
