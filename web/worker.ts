@@ -5,6 +5,7 @@ import { cacheAsset, findCachedAsset, loadAsset } from './offline/asset-cache.ts
 import { deletePages, findCachedPage, updatePageCache } from './offline/page-cache.ts'
 import { isPending } from './outbox/entry.ts'
 import { Outbox } from './outbox/outbox.ts'
+import { isStuck } from './outbox/schedule.ts'
 import { EntryStore } from './outbox/storage.ts'
 import { endsSession } from './shared/account.ts'
 import { isOurPage, isOutage, readResponse, sleep } from './shared/request.ts'
@@ -89,7 +90,8 @@ async function sendAll(): Promise<void> {
   await store.read()
   const senders = Array.from(new Set(store.entries.filter(isPending).map(({ account }) => account)), getOutbox)
   for (const outbox of senders) await outbox.send()
-  if (store.needsRetry || senders.some(({ isOffline }) => isOffline)) throw new Error('the outbox was not sent')
+  if (store.needsRetry || senders.some(({ isOffline, pending }) => isOffline || pending.some(isStuck)))
+    throw new Error('the outbox was not sent')
 }
 
 worker.addEventListener<ExtendableEvent>('install', event => event.waitUntil(worker.skipWaiting()))

@@ -1,7 +1,7 @@
 import { MAX_QUANTITY, ONE } from '../../src/lists/quantity.ts'
 import { effectsOfUndo } from '../outbox/effects.ts'
 import { type Entry, type EntryContent, newEntry, versionOf } from '../outbox/entry.ts'
-import { hasUnstoredEntries, outbox } from '../outbox/page.ts'
+import { hasUnstoredEntries, outbox, store } from '../outbox/page.ts'
 import type { Json } from '../shared/request.ts'
 import { say } from '../shared/texts.ts'
 import type { showEditor } from './item-editor.ts'
@@ -109,7 +109,7 @@ export class ListChanges {
 
   /** Says that the change waits for a connection. */
   reportWaiting(entry: Entry): void {
-    const text = hasUnstoredEntries() ? 'list.js.waitingHere' : 'list.js.waiting'
+    const text = hasUnstoredEntries() || store.isAdding(entry.key) ? 'list.js.waitingHere' : 'list.js.waiting'
     toast(say(text, { type: entry.name }), 'info', entry.action === 'anular' ? undefined : () => this.undo(entry))
     this.list.refreshWhenQuiet()
   }

@@ -14,10 +14,12 @@ const namesOf = ({ name, rows = [], before = [], after = [], fields }: Entry): s
     (text = '') => fold(text.replace(/^[\d\s.,]+|@.*/g, '')) || []
   )
 
+const wordsOf = (text: string): string => ` ${fold(text.replace(/[^\p{L}\p{M}]+/gu, ' '))} `
+
 /** The server merges items by name, so an addition concerns every item that its text names. */
 const namesItemOf = ({ fields }: Entry, other: Entry): boolean => {
   const text = fields.entry ?? fields.linhas
-  return text !== undefined && namesOf(other).some(name => fold(text).includes(name))
+  return text !== undefined && namesOf(other).some(name => wordsOf(text).includes(wordsOf(name)))
 }
 
 /** Whether two entries may concern the same item, so that `later` must not be sent first. */

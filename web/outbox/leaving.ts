@@ -17,9 +17,10 @@ async function leave(form: HTMLFormElement): Promise<void> {
     warning.hidden = false
     return
   }
+  // Some browsers ignore `Clear-Site-Data`, and all do on plain HTTP.
+  await deleteReceipts(() => true)
   // Without this field the response clears the browser's storage.
   if (mayHaveEntries()) {
-    await deleteReceipts(() => true)
     form.append(Object.assign(document.createElement('input'), { type: 'hidden', name: 'kept', value: '1' }))
   }
   form.submit()

@@ -88,6 +88,10 @@ export class EntryStore {
     return Array.from(this.unstored.values()).flatMap(entry => (entry && entry.id === undefined ? entry : []))
   }
 
+  isAdding(key: string): boolean {
+    return this.adding.has(key)
+  }
+
   get needsRetry(): boolean {
     return !this.database.isDisabled && (this.hasReadFailed || this.unstored.size > 0)
   }
