@@ -29,7 +29,8 @@ export function findMissing(entries: readonly Entry[], { paths, version, request
       : isPending(entry)
   const missing = entries.filter(entry => paths.includes(entry.list) && isMissing(entry))
   const undone = new Set(missing.map(({ fields }) => fields.version))
-  return missing.filter(({ key }) => !undone.has(key))
+  // An undo names its entry by the key at first, and by the version once that is known.
+  return missing.filter(entry => !undone.has(entry.key) && !undone.has(String(versionOf(entry))))
 }
 
 export function effectsOf(entry: Entry): Effect[] {
