@@ -11,6 +11,8 @@ interface Timer {
 /** Virtual time. Timers run one at a time, in a fixed order, and each runs to completion before the next. */
 export class Clock {
   now = START_TIME
+  /** When the devices last woke from `suspend`. */
+  wokeAt = START_TIME
   private timers: Timer[] = []
   private lastId = 0
 
@@ -40,6 +42,7 @@ export class Clock {
   /** Lets time pass while all devices sleep. Their timers resume where they were. */
   suspend(durationMs: number): void {
     this.now += durationMs
+    this.wokeAt = this.now
     for (const timer of this.timers) timer.at += durationMs
   }
 }

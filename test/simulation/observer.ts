@@ -104,7 +104,9 @@ export class Observer {
   private checkControls(device: Device, page: Page, record: PageRecord): void {
     const isLocked = device.network.mode !== 'online' && screen.hasLockedControl(page)
     const lastAction = this.ledger.actions.findLast(action => action.page === page)?.at ?? 0
-    record.lockedSince = isLocked ? Math.max(record.lockedSince ?? this.clock.now, lastAction) : undefined
+    record.lockedSince = isLocked
+      ? Math.max(record.lockedSince ?? this.clock.now, lastAction, this.clock.wokeAt)
+      : undefined
     if (this.clock.now - (record.lockedSince ?? this.clock.now) > UNLOCKED_WITHIN_MS) {
       this.ledger.report('no locked control', 'a control stays locked')
     }
