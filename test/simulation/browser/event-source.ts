@@ -2,7 +2,7 @@ import { createRequest, type HttpResponse } from '../http.ts'
 import type { Network } from './network.ts'
 import type { Realm } from './realm.ts'
 
-/** The real stream sends a sign of life this often. */
+/** The real stream sends a heartbeat this often. */
 const INTERVAL_MS = 3_000
 export const CLOSED = 2
 
