@@ -12,12 +12,15 @@ const times = (what: string) => {
   return `coalesce(sum((char_length(${detail}) - char_length(replace(${detail}, '${what}', ''))) / ${what.length}), 0)`
 }
 
+/** An addition of what is on the list already changes nothing. From a script it is still recorded, to use up its key. */
+const HAS_EFFECT = `not (c.kind = 'add' and c.detail like '%"items":[]%')`
+
 /** One line a list, of these and its owner, for either engine; the owner comes last, as it alone may hold spaces. */
 const LISTS = `select concat_ws(' ', l.version, count(c.version), count(distinct c.version), coalesce(min(c.version), 0),
     coalesce(max(c.version), 0),
     round(${times('"before":null')}), round(${times('"after":null')}),
     (select count(*) from compras i where i.id_cliente = l.first_of and i.list_id = 0),
-    ${COUNTED_KINDS.map(kind => `sum(case when c.kind = '${kind}' then 1 else 0 end)`).join(', ')}, a.email)
+    ${COUNTED_KINDS.map(kind => `sum(case when c.kind = '${kind}' and ${HAS_EFFECT} then 1 else 0 end)`).join(', ')}, a.email)
   from lists l join clientes a on a.id_cliente = l.owner_id left join changes c on c.list_id = l.id
   group by l.id, l.version, l.first_of, a.email`
 

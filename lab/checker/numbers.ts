@@ -16,7 +16,7 @@ export interface NumberedList {
   /** The lowest and the highest number; 0 without changes. */
   first: number
   last: number
-  /** Changes, by their kind. */
+  /** Changes that had an effect, by their kind. */
   kinds: Record<(typeof COUNTED_KINDS)[number], number>
   /** Items that changes of any kind brought, also back; and that they took away. */
   came: number
