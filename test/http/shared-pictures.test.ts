@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { accept, invite, join } from '../helper/invitations.ts'
-import { addPhoto, photo, photosOn, siteWithFiles, withItem } from '../helper/pictures.ts'
+import { addPhoto, photosOn, siteWithFiles, withItem } from '../helper/pictures.ts'
+import { photo } from '../helper/uploads.ts'
 import { forEachEngine, signedIn } from '../helper.ts'
 
 forEachEngine('a member of a list', engine => {

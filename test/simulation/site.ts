@@ -8,8 +8,8 @@ import { openStore } from '../../src/open-store.ts'
 import { advanceCounters } from '../../src/store/after-restore.ts'
 import { noEvents } from '../../src/store/events.ts'
 import '../helper/light-hashes.mjs'
-import { formWith, photo } from '../helper/pictures.ts'
 import { root, serverEnv } from '../helper/processes.ts'
+import { formWith, photo } from '../helper/uploads.ts'
 import { type HttpRequest, HttpResponse, ORIGIN } from './http.ts'
 
 type Row = Record<string, string | number | null>

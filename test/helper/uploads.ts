@@ -1,0 +1,48 @@
+import { randomBytes } from 'node:crypto'
+import { createRandom } from './seed.ts'
+
+/** The size that a phone gives a picture, for where it matters: such a one takes ten times as long. */
+export const ofPhone = { width: 2400, height: 1800 }
+
+const random = createRandom('photo')
+const randomChannel = () => Math.floor(random() * 256)
+
+/** A picture as a phone takes it, but smaller: lying on its side, with where and when, and no other like it. */
+export async function photo({ width = 480, height = 360 } = {}): Promise<Buffer> {
+  // Loaded here: it takes a tenth of a second, and few tests need it.
+  const { default: sharp } = await import('sharp')
+  const [red, green, blue] = [randomChannel(), randomChannel(), randomChannel()]
+  const left = { create: { width: width / 2, height, channels: 3 as const, background: { r: red, g: green, b: blue } } }
+  return sharp({ create: { width, height, channels: 3, background: '#fff' } })
+    .composite([{ input: left, left: 0, top: 0 }])
+    .withExif({
+      IFD0: { Make: 'Telefone', Model: 'Um', DateTime: '2026:11:27 10:00:00' },
+      IFD3: { GPSLatitudeRef: 'N', GPSLatitude: '41/1 9/1 0/1', GPSLongitudeRef: 'W', GPSLongitude: '8/1 37/1 0/1' }
+    })
+    .withMetadata({ orientation: 6 })
+    .jpeg()
+    .toBuffer()
+}
+
+export interface SentFile {
+  bytes: Buffer
+  /** What the browser says it is called, and is. */
+  name?: string
+  type?: string
+  field?: string
+}
+
+/** A form with files, as browsers send it. */
+export function formWith(fields: Record<string, string>, files: SentFile[]): { type: string; body: Buffer } {
+  const boundary = `----${randomBytes(12).toString('hex')}`
+  const parts: Buffer[] = []
+  for (const [name, value] of Object.entries(fields)) {
+    parts.push(Buffer.from(`--${boundary}\r\ncontent-disposition: form-data; name="${name}"\r\n\r\n${value}\r\n`))
+  }
+  for (const { bytes, name = 'foto.jpg', type = 'image/jpeg', field = 'fotografia' } of files) {
+    const head = `content-disposition: form-data; name="${field}"; filename="${name}"\r\ncontent-type: ${type}`
+    parts.push(Buffer.from(`--${boundary}\r\n${head}\r\n\r\n`), bytes, Buffer.from('\r\n'))
+  }
+  parts.push(Buffer.from(`--${boundary}--\r\n`))
+  return { type: `multipart/form-data; boundary=${boundary}`, body: Buffer.concat(parts) }
+}
