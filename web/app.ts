@@ -4,7 +4,7 @@ import './elements/toast-region.ts'
 import { restoreDraft } from './elements/draft.ts'
 import { ItemList } from './elements/item-list.ts'
 import { ListChanges } from './elements/list-changes.ts'
-import { reportSession } from './elements/notices.ts'
+import { reportSiteState } from './elements/notices.ts'
 import './elements/quantity-stepper.ts'
 import './elements/add-item.ts'
 import './elements/outbox-state.ts'
@@ -42,7 +42,7 @@ if (list) {
         watchLists(
           () => list.number,
           news => list.hear(news),
-          reportSession
+          reportSiteState
         )
         await keepListsHere(() => Promise.all([fetchMorph(), fetchHints()]))
       })

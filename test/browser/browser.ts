@@ -95,6 +95,8 @@ export async function openPage(
     // Said by Playwright.
     if (message.text() === 'Service Worker registration blocked by Playwright') return
     if (losesConnections && /^(Failed to load resource: net::|EventSource's response has)/.test(message.text())) return
+    // One of the page's own requests was redirected to the other host.
+    if (visits && message.text().includes(visits) && message.text().includes('Content Security Policy')) return
     problems.push(`console: ${message.text()}`)
   })
   context.on('weberror', error => problems.push(`script: ${error.error()}`))

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import type { ProxyResponse } from '../helper/http-proxy.ts'
+import { httpProxy, type ProxyResponse } from '../helper/http-proxy.ts'
 import { eventually, photo } from '../helper.ts'
 import {
   amountButton,
@@ -41,7 +41,8 @@ describe('a response that is not the application’s', suiteOptions, () => {
       const { page, client, proxy } = await openBehindProxy(t, site)
       await markWindow(page)
       proxy.intercept(({ url }) => (url?.startsWith('/static/') ? undefined : response))
-      await tickBox(page, 'Leite').click()
+      // A tap would be ignored if a notice moved the rows just before it.
+      await tickBox(page, 'Leite').press('Space')
       await seeWaiting(page, 1)
       await add(page, 'pilhas')
       await seeWaiting(page, 2)
@@ -66,6 +67,37 @@ describe('a response that is not the application’s', suiteOptions, () => {
     proxy.intercept()
     await page.reload()
     await seeSaved(client, ['5 Sal', '5 Pão', '✓ 5 Leite', '5 Ovos'])
+  })
+
+  test('a redirect to a login on another host is reported, whether or not a change waits', async t => {
+    const login = await httpProxy(t, site.server.port)
+    login.intercept(() => loginPage)
+    const { page, client, proxy } = await openBehindProxy(t, site, { visits: login.url })
+    proxy.intercept(() => ({ status: 302, body: '', headers: { location: `${login.url}/sign-in` } }))
+    const intercepted = notice(page, say('list.js.intercepted'))
+    await intercepted.waitFor()
+    await waitUntilTappable(page)
+    await tickBox(page, 'Leite').click()
+    await seeWaiting(page, 1)
+    await waitUntilTappable(page)
+    await press(intercepted, say('list.js.reload'))
+    await page.getByRole('heading', { name: 'Single sign-on' }).waitFor()
+    proxy.intercept()
+    await page.goto('/carrinho/')
+    await seeSaved(client, ['5 Sal', '5 Pão', '✓ 5 Leite', '5 Ovos'])
+  })
+
+  test('Background Sync is repeated while a proxy refuses an entry', async t => {
+    const { page, proxy } = await openBehindProxy(t, site, { serviceWorkers: 'allow' })
+    proxy.intercept(({ method }) => (method === 'POST' ? { status: 403, body: 'Forbidden' } : undefined))
+    await tickBox(page, 'Leite').click()
+    await notice(page, say('list.js.stuck', { type: 'Leite', reason: say('list.js.blocked') })).waitFor()
+    const [worker] = page.context().serviceWorkers()
+    // The browser repeats a sync event whose promise is rejected.
+    const result = await worker?.evaluate(
+      "new Promise(waitUntil => dispatchEvent(Object.assign(new Event('sync'), { waitUntil }))).catch(String)"
+    )
+    assert.equal(result, 'Error: the outbox was not sent')
   })
 
   test('a proxy’s login page is not cached as a script', async t => {

@@ -11,7 +11,7 @@ import {
 } from '../outbox/page.ts'
 import { accountOfPage } from '../shared/account.ts'
 import { make, parsePage, setText } from '../shared/dom.ts'
-import type { ListVersion } from '../shared/list-news.ts'
+import type { ListVersion } from '../shared/probe.ts'
 import { sleep, withJitter } from '../shared/request.ts'
 import { isWriting, reloadWithDraft } from './draft.ts'
 import { fillBasket, markWaiting, showEntries } from './entry-effects.ts'
@@ -22,14 +22,11 @@ import { fetchListPage, showSurroundings } from './list-page.ts'
 import { describeChange, seenOn } from './others.ts'
 import type { filterByShop } from './shop-filter.ts'
 import { holdRows } from './steady-rows.ts'
+import { TapGuard } from './tap-guard.ts'
 
 const MORPH_TIMEOUT_MS = 10_000
 const FIRST_RETRY_MS = 500
 const MAX_RETRY_MS = 5_000
-/** Nothing moves sooner after a tap: who goes down the list must not tick the wrong thing. */
-const quietMs = 3_000
-/** A tap this soon after rows moved was aimed at another row, and is ignored. */
-const reactionMs = 350
 
 /**
  * The list, as a server made its page, with what waits in the outbox applied to it. Rows stay where they are until a while after
@@ -43,6 +40,7 @@ export class ItemList extends HTMLElement {
 
   readonly changes = new ListChanges(this)
   private readonly panel = new ItemPanel(this, this.changes)
+  private readonly taps = new TapGuard()
   /** The server's latest HTML, without local changes. */
   private served = ''
   /** The keys of the outbox entries that the rows already show. */
@@ -55,18 +53,13 @@ export class ItemList extends HTMLElement {
   private retryMs?: number
   /** The outbox has changed since the rows were last rebuilt. */
   private needsRedraw = false
-  private quietAt = 0
-  private isHeld = false
   private timer?: number
   private refreshes = 0
   /** The latest refresh. */
   private refreshing?: Promise<void>
-  /** The row in which a tap began, or the list itself if the tap is to be ignored. */
-  private pressed: Element | null = null
   /** The latest change that this page made itself, and the latest that it was told of. */
   private ownVersion = 0
   private heardVersion = 0
-  private movedAt = Number.NEGATIVE_INFINITY
 
   connectedCallback(): void {
     this.served = this.outerHTML
@@ -74,30 +67,23 @@ export class ItemList extends HTMLElement {
     for (const control of document.querySelectorAll('[form="items"]')) {
       for (const name of ['form', 'formaction']) control.removeAttribute(name)
     }
-    this.addEventListener('pointerdown', event => {
-      this.isHeld = true
-      this.pressed = performance.now() - this.movedAt < reactionMs ? this : rowOf(event.target)
-      this.stayPut()
-    })
-    for (const end of ['pointerup', 'pointercancel']) addEventListener(end, this.letGo)
-    this.addEventListener('keydown', () => this.stayPut())
+    this.taps.watch(this)
     // Not on `submit`: which button it was, Safari tells from 15.4 on.
     this.addEventListener('click', event => this.onClick(event), true)
     this.addEventListener('change', event => {
       const box = event.target as HTMLInputElement
       if (box.name !== 'done') return
-      this.stayPut()
+      this.taps.pause()
       this.changes.tick(box)
     })
     this.addEventListener('submit', event => event.preventDefault())
-    document.addEventListener('input', this.goElsewhere)
     this.panel.connect()
     onOutboxChange(this.showOutbox)
     if (!isCachedPage()) void pruneReceipts(this.copy)
     // Saves boxes that were ticked before this script ran. Browsers do not restore them (`autocomplete="off"`).
     for (const box of this.querySelectorAll<HTMLInputElement>('input[name="done"]')) {
       if (box.checked === box.defaultChecked) continue
-      this.stayPut()
+      this.taps.pause()
       this.changes.tick(box)
     }
   }
@@ -141,10 +127,10 @@ export class ItemList extends HTMLElement {
     // Another release's rows need its script, and another role needs other controls.
     const needsReload = fetched.isOtherRelease || fetched.isOtherRole || isHandedOver
     // The reload waits while it would interrupt or lose something.
-    if (needsReload && (isWriting() || hasUnstoredEntries())) this.stayPut()
-    if (fetched.isOtherRelease && this.panel.isOpen) this.stayPut()
+    if (needsReload && (isWriting() || hasUnstoredEntries())) this.taps.pause()
+    if (fetched.isOtherRelease && this.panel.isOpen) this.taps.pause()
     // The list was touched during the fetch.
-    if (this.restMs() > 0) return this.refreshWhenQuiet()
+    if (this.taps.remainingMs > 0) return this.refreshWhenQuiet()
     if (isHandedOver) history.replaceState(null, '', `${this.path}/${location.search}`)
     if (needsReload) return reloadWithDraft()
     this.served = fetched.html
@@ -158,7 +144,7 @@ export class ItemList extends HTMLElement {
     // Additions that were not shown early have to be now.
     this.needsRedraw ||= this.retryMs === undefined
     this.retryMs = Math.min(2 * (this.retryMs ?? FIRST_RETRY_MS / 2), MAX_RETRY_MS)
-    if (this.needsRedraw && this.restMs() === 0) await this.redraw()
+    if (this.needsRedraw && this.taps.remainingMs === 0) await this.redraw()
     // A hidden page refreshes when its stream opens again.
     if (!document.hidden) this.refreshWhenQuiet(withJitter(this.retryMs))
   }
@@ -179,7 +165,7 @@ export class ItemList extends HTMLElement {
 
   /** Refreshes without the pause after the last tap. */
   refreshNow(): Promise<void> {
-    this.quietAt = 0
+    this.taps.endPause()
     return this.refresh()
   }
 
@@ -220,7 +206,7 @@ export class ItemList extends HTMLElement {
   private tellOthers(before: ReturnType<typeof seenOn>): void {
     const after = seenOn(this)
     setText(document.getElementById('others'), describeChange(before, after))
-    if ([...before.keys()].join() !== [...after.keys()].join()) this.movedAt = performance.now()
+    if ([...before.keys()].join() !== [...after.keys()].join()) this.taps.noteMovement()
   }
 
   /** Changes what stands above the rows, which stay where they are. */
@@ -230,7 +216,7 @@ export class ItemList extends HTMLElement {
     change()
     putBack()
     // Movement while the page is loading blocks no taps.
-    if (this.getBoundingClientRect().top !== top && document.readyState === 'complete') this.movedAt = performance.now()
+    if (this.getBoundingClientRect().top !== top && document.readyState === 'complete') this.taps.noteMovement()
   }
 
   /** Records the version of this page's own change, so that its live update is ignored. */
@@ -281,46 +267,20 @@ export class ItemList extends HTMLElement {
     return this.getAttribute('src') ?? ''
   }
 
-  private stayPut(): void {
-    this.quietAt = performance.now() + quietMs
-  }
-
-  private readonly letGo = (): void => {
-    if (this.isHeld) this.stayPut()
-    this.isHeld = false
-  }
-
-  /** Typing outside the list ends the pause, so that a new item appears at once. */
-  private readonly goElsewhere = ({ target }: Event): void => {
-    if (!this.contains(target as Node)) this.quietAt = 0
-  }
-
-  private restMs(): number {
-    return this.isHeld ? quietMs : Math.max(0, this.quietAt - performance.now())
-  }
-
   refreshWhenQuiet(delayMs = 250): void {
     clearTimeout(this.timer)
     this.timer = setTimeout(() => {
-      if (this.restMs() > 0) this.refreshWhenQuiet()
+      if (this.taps.remainingMs > 0) this.refreshWhenQuiet()
       else void this.refresh()
-    }, this.restMs() || delayMs)
+    }, this.taps.remainingMs || delayMs)
   }
 
   private onClick(event: MouseEvent): void {
     const row = rowOf(event.target)
-    const began = this.pressed
-    this.pressed = null
-    // Ignores a tap that ends on another row than it began on. Keyboard clicks have `detail` 0.
-    if (began && row !== began && event.detail > 0) {
-      event.preventDefault()
-      event.stopPropagation()
-      return
-    }
     const button = (event.target as Element).closest<HTMLButtonElement>('button')
     if (!button) return
     event.preventDefault()
-    this.stayPut()
+    this.taps.pause()
     if (row && button === amountIn(row)) this.panel.toggle(row)
     else if (button.classList.contains('clear')) void this.changes.clear(button)
   }

@@ -4,6 +4,7 @@ import type { Entry } from '../outbox/entry.ts'
 import { goToLogin, onOutboxChange, outbox, store } from '../outbox/page.ts'
 import { isHeld, isStuck } from '../outbox/schedule.ts'
 import { get, make, makeButton } from '../shared/dom.ts'
+import type { SiteState } from '../shared/probe.ts'
 import { languageOfPage, say } from '../shared/texts.ts'
 import type { Offer } from './list-changes.ts'
 
@@ -12,7 +13,7 @@ const MANY_NOTICES = 3
 
 type Control = HTMLElement | false | undefined
 
-let isSignedOut = false
+let siteState: SiteState = 'signedIn'
 let shownHtml = ''
 
 function createLine(
@@ -38,7 +39,7 @@ function describePage(): HTMLElement[] {
     const time = new Date(Number(saved)).toLocaleString(languageOfPage(), { dateStyle: 'short', timeStyle: 'short' })
     lines.push(createLine('hint', say('list.js.savedAt', { time })))
   }
-  if (isSignedOut) {
+  if (siteState === 'signedOut') {
     const login = link(say('nav.login'), '/login')
     login.addEventListener('click', event => {
       event.preventDefault()
@@ -46,7 +47,7 @@ function describePage(): HTMLElement[] {
     })
     lines.push(createLine('wrong', say('list.js.signedOut'), [], login))
   }
-  if (outbox.isIntercepted) {
+  if (siteState === 'intercepted' || outbox.isIntercepted) {
     lines.push(
       createLine(
         'wrong',
@@ -161,8 +162,8 @@ function showNotices(): void {
   if (hadFocus) document.querySelector<HTMLElement>('#questions button, #list li input')?.focus({ preventScroll: true })
 }
 
-export function reportSession(hasEnded: boolean): void {
-  isSignedOut = hasEnded
+export function reportSiteState(state: SiteState): void {
+  siteState = state
   showNotices()
 }
 

@@ -1,12 +1,5 @@
-import {
-  fetchText,
-  isOurError,
-  isOutage,
-  isSignedOut,
-  readJson,
-  requestSite,
-  type TextResponse
-} from '../shared/request.ts'
+import { probeSite } from '../shared/probe.ts'
+import { fetchText, isOurError, isSignedOut, readJson, type TextResponse } from '../shared/request.ts'
 import type { Entry, Outcome } from './entry.ts'
 
 const TIMEOUT_MS = 10_000
@@ -37,8 +30,9 @@ export async function deliver(entry: Entry, tokens: TokenHolder): Promise<Delive
   const error = response && isOurError(response) ? readJson(response) : undefined
   // These affect every entry alike, except that only pictures need the folder of pictures.
   const isBusy = error && [429, 503, 504].includes(Number(response?.status)) && !/^pictures_/.test(String(error.error))
-  if (!isBusy && (await isReachable())) return { kind: 'failed', reason: String(error?.message ?? '') }
-  return { kind: 'unavailable', isIntercepted: response !== undefined && !error && !isOutage(response) }
+  const state = isBusy ? 'unavailable' : (await probeSite()).state
+  if (state === 'signedIn' || state === 'signedOut') return { kind: 'failed', reason: String(error?.message ?? '') }
+  return { kind: 'unavailable', isIntercepted: state === 'intercepted' }
 }
 
 async function post({ list, action, fields, key, account, file }: Entry, tokens: TokenHolder) {
@@ -66,10 +60,4 @@ function readOutcome(response: TextResponse): Outcome | undefined {
   }
   const isFinal = isOurError(response) && response.status < 500 && response.status !== 429 && error !== 'csrf'
   return isFinal ? { isAccepted: false, json, at: Date.now() } : undefined
-}
-
-/** A login proxy may let health checks through, so this requests a route that it guards. */
-async function isReachable(): Promise<boolean> {
-  const response = await requestSite('/eventos', { headers: { accept: 'application/json' }, timeoutMs: TIMEOUT_MS })
-  return response !== undefined && (isSignedOut(response) || Array.isArray(readJson(response).lists))
 }

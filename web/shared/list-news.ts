@@ -1,25 +1,20 @@
-import { isSignedOut, readJson, requestSite, withJitter } from './request.ts'
+import { type ListVersion, probeSite, type SiteState } from './probe.ts'
+import { withJitter } from './request.ts'
 
 /** The server says something every 3 s (src/features/live/stream.ts). */
 const silentMs = 8_000
 const firstWaitMs = 1_000
 const longestWaitMs = 30_000
 
-/** The number of a list's latest change; null: it is no longer there for whoever is signed in. */
-export interface ListVersion {
-  list: number
-  version: number | null
-}
-
 /**
  * Calls `tell` for each change of the account's lists, and when the list `own` is gone. The stream is open only while the
  * page is visible, as all tabs share six connections to a site. If a proxy cuts or buffers the stream, this polls once and
- * then retries the stream, with backoff. `onSession` learns when the session has ended, and when there is one again.
+ * then retries the stream, with backoff. `onState` learns when a login is needed, and when it no longer is.
  */
 export function watchLists(
   own: () => number,
   tell: (news: ListVersion) => void,
-  onSession: (hasEnded: boolean) => void
+  onState: (state: SiteState) => void
 ): void {
   let source: EventSource | undefined
   let timer: number | undefined
@@ -27,7 +22,7 @@ export function watchLists(
 
   /** `lists` is complete, so this page's list is gone if it is missing there. */
   const compare = (lists: readonly ListVersion[]) => {
-    onSession(false)
+    onState('signedIn')
     if (!lists.some(({ list }) => list === own())) tell({ list: own(), version: null })
   }
   const later = (act: () => void, ms: number) => {
@@ -41,12 +36,11 @@ export function watchLists(
   }
   const fail = async () => {
     close()
-    const response = await requestSite('/eventos', { headers: { accept: 'application/json' }, timeoutMs: silentMs })
+    const { state, lists } = await probeSite()
     // It was opened again meanwhile.
     if (source || document.hidden) return
-    if (response && isSignedOut(response)) onSession(true)
-    const lists = response && (readJson(response).lists as ListVersion[] | undefined)
-    if (Array.isArray(lists)) {
+    if (state !== 'unavailable') onState(state)
+    if (lists) {
       for (const news of lists) tell(news)
       compare(lists)
     }

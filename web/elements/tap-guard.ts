@@ -1,0 +1,62 @@
+import { rowOf } from './item-rows.ts'
+
+/** Rows do not move sooner after a tap, or the next one would hit another row. */
+const QUIET_MS = 3_000
+/** A tap this soon after rows moved was aimed at another row. */
+const REACTION_MS = 350
+
+/** Protects the user's taps on a list: tells when its rows may move, and cancels a tap on a row that has just moved. */
+export class TapGuard {
+  private quietAt = 0
+  private isPressed = false
+  /** The row in which a tap began, or the list itself if the tap is to be cancelled. */
+  private pressed: Element | null = null
+  private movedAt = Number.NEGATIVE_INFINITY
+
+  /** Must be called before other click listeners are added to the list. */
+  watch(list: HTMLElement): void {
+    list.addEventListener('pointerdown', event => {
+      this.isPressed = true
+      this.pressed = performance.now() - this.movedAt < REACTION_MS ? list : rowOf(event.target)
+      this.pause()
+    })
+    for (const type of ['pointerup', 'pointercancel']) {
+      addEventListener(type, () => {
+        if (this.isPressed) this.pause()
+        this.isPressed = false
+      })
+    }
+    list.addEventListener('keydown', () => this.pause())
+    list.addEventListener('click', event => this.checkClick(event), true)
+    // Typing outside the list ends the pause, so that a new item appears at once.
+    document.addEventListener('input', ({ target }) => {
+      if (!list.contains(target as Node)) this.endPause()
+    })
+  }
+
+  /** The time until rows may move. */
+  get remainingMs(): number {
+    return this.isPressed ? QUIET_MS : Math.max(0, this.quietAt - performance.now())
+  }
+
+  pause(): void {
+    this.quietAt = performance.now() + QUIET_MS
+  }
+
+  endPause(): void {
+    this.quietAt = 0
+  }
+
+  noteMovement(): void {
+    this.movedAt = performance.now()
+  }
+
+  /** Cancels a tap that ends on another row than it began on. Keyboard clicks have `detail` 0. */
+  private checkClick(event: MouseEvent): void {
+    const began = this.pressed
+    this.pressed = null
+    if (!began || began === rowOf(event.target) || event.detail === 0) return
+    event.preventDefault()
+    event.stopImmediatePropagation()
+  }
+}

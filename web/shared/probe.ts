@@ -1,0 +1,27 @@
+import { fetchText, isOurError, isOutage, isSignedOut, readJson } from './request.ts'
+
+const TIMEOUT_MS = 8_000
+
+/** The version of a list's latest change. Null if the account no longer has the list. */
+export interface ListVersion {
+  list: number
+  version: number | null
+}
+
+/** `intercepted`: something else responds in the application's place, such as a proxy's login. */
+export type SiteState = 'signedIn' | 'signedOut' | 'intercepted' | 'unavailable'
+
+/** Finds out who responds. A login proxy may let health checks through, so this requests a route that it guards. */
+export async function probeSite(): Promise<{ state: SiteState; lists?: ListVersion[] }> {
+  const response = await fetchText('/eventos', {
+    headers: { accept: 'application/json' },
+    // Following a redirect to a login on another host would fail like a lost connection.
+    redirect: 'manual',
+    timeoutMs: TIMEOUT_MS
+  })
+  if (!response) return { state: 'unavailable' }
+  const { lists } = readJson(response)
+  if (Array.isArray(lists)) return { state: 'signedIn', lists }
+  if (isSignedOut(response)) return { state: 'signedOut' }
+  return { state: isOutage(response) || isOurError(response) ? 'unavailable' : 'intercepted' }
+}
