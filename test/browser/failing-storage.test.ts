@@ -12,7 +12,7 @@ import {
   suiteOptions,
   tickBox
 } from './browser.ts'
-import { disconnect, notice, openBehindProxy, press, seeWaiting, waitUntilTappable } from './outbox.ts'
+import { disconnect, notice, openBehindProxy, press, readEntries, seeWaiting, waitUntilTappable } from './outbox.ts'
 
 /** Lets a test close the page's IndexedDB connections, as Safari does, and make transactions fail. */
 const FAULTS = `{
@@ -74,6 +74,25 @@ describe('a browser whose storage fails', suiteOptions, () => {
     await seeSaved(client, ['5 Sal', '✓ 5 Pão', '5 Leite', '5 Ovos'])
     await page.evaluate('delete sessionStorage.isFailing')
     await seeSaved(client, ['5 Sal', '✓ 5 Pão', '✓ 5 Leite', '5 Ovos'])
+  })
+
+  test('when opening it hangs, the page asks to stay open, and opens it again', async t => {
+    const { page, client, proxy } = await openBehindProxy(t, site)
+    await page.addInitScript(`IDBFactory.prototype.open = (open => function (...args) {
+      if (window.isResponsive) return open.apply(this, args)
+      window.isResponsive = true
+      return Object.setPrototypeOf(new EventTarget(), IDBOpenDBRequest.prototype)
+    })(IDBFactory.prototype.open)`)
+    await page.clock.install()
+    await page.reload()
+    disconnect(proxy)
+    await tickBox(page, 'Leite').click()
+    await page.getByText(say('list.js.waitingHere', { type: 'Leite' })).waitFor()
+    await page.clock.fastForward(10_000)
+    await eventually(async () => assert.equal((await readEntries(page)).length, 1))
+    proxy.intercept()
+    await page.reload()
+    await seeSaved(client, ['5 Sal', '5 Pão', '✓ 5 Leite', '5 Ovos'])
   })
 
   test('when it is full, pages keep their styles and scripts', async t => {

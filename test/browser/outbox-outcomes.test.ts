@@ -1,13 +1,14 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { describe, type TestContext, test } from 'node:test'
-import type { Page } from 'playwright-core'
+import type { Page, Route } from 'playwright-core'
 import { httpProxy } from '../helper/http-proxy.ts'
 import { join } from '../helper/invitations.ts'
 import { type Client, cli, eventually, restoredBackup, signedIn, startServer } from '../helper.ts'
 import {
   axeFindings,
   browserSite,
+  noteSaid,
   openList,
   openPage,
   openStreaming,
@@ -30,6 +31,7 @@ import {
   openBehindProxy,
   openCached,
   press,
+  readEntries,
   seeWaiting,
   storeEntries,
   syncInBackground,
@@ -66,6 +68,49 @@ describe('the outcome of a waiting change', suiteOptions, () => {
       await question.waitFor({ state: 'detached' })
     })
   }
+
+  test('every change that was counted as waiting is counted as sent', async t => {
+    const { page, proxy } = await openBehindProxy(t, site)
+    disconnect(proxy)
+    await tickBox(page, 'Leite').click()
+    await seeWaiting(page, 1)
+    const said = await noteSaid(page, 'outbox-state')
+    // The second tick is made while the first one's successful try is under way, so no try of its own fails.
+    const isTicked = new Promise<void>(resolve => {
+      const tickBread = async (route: Route) => {
+        proxy.intercept()
+        await tickBox(page, 'Pão').click()
+        await route.continue().then(resolve)
+      }
+      void page.route('**/marcar', tickBread, { times: 1 })
+    })
+    await isTicked
+    await seeNothingWaits(page)
+    const texts = (await said()).split('\n')
+    const [one, two] = [1, 2].map(count => say('list.js.sent', { sent: count, saved: count }))
+    const expected = texts.includes(say('list.js.unsentCount', { count: 2 })) ? [two] : [one, two]
+    assert.ok(expected.includes(texts.findLast(Boolean)), texts.join(' → '))
+  })
+
+  test('signing out deletes the receipts, and keeps what waits', async t => {
+    const { page, client, proxy } = await openBehindProxy(t, site)
+    await tickBox(page, 'Leite').click()
+    await seeSaved(client, ['5 Sal', '5 Pão', '✓ 5 Leite', '5 Ovos'])
+    await seeNothingWaits(page)
+    proxy.intercept(({ url }) => (url?.endsWith('/marcar') ? 'drop' : undefined))
+    await tickBox(page, 'Pão').click()
+    await seeWaiting(page, 1)
+    await page.goto('/logout')
+    const signOut = page.locator('main').getByRole('button', { name: say('nav.logout') })
+    await signOut.click()
+    await page.getByText(say('logout.waiting')).waitFor()
+    await signOut.click()
+    await page.waitForURL(url => url.pathname !== '/logout')
+    assert.deepEqual(
+      (await readEntries(page)).map(({ name }) => name),
+      ['Pão']
+    )
+  })
 
   test('a question and a rejection outlast the next toast, also online', async t => {
     const { page, client } = await openList(t, site, { items, isDeaf: true })
@@ -278,10 +323,12 @@ describe('the outcome of a waiting change', suiteOptions, () => {
 
     test('counts a step once whose response was lost, and shows an undo that waits', async t => {
       const { page, client, proxy } = await openBehindProxy(t, site)
-      await page.route('**/quantidade', async route => {
+      const loseResponse = async (route: Route) => {
         await route.fetch()
+        proxy.intercept(({ url }) => (url?.endsWith('/quantidade') ? 'drop' : undefined))
         await route.abort()
-      })
+      }
+      await page.route('**/quantidade', loseResponse, { times: 1 })
       await removeItem(page, 'Sal')
       await page.getByText(say('list.js.removed', { type: 'Sal' })).waitFor()
       await page.locator('#items li', { hasText: 'Sal' }).waitFor({ state: 'detached' })
@@ -294,6 +341,7 @@ describe('the outcome of a waiting change', suiteOptions, () => {
       await waitUntilTappable(page)
       await pressInPanel(page, 'Ovos', 'list.more')
       await seeSaved(client, ['5 Sal', '5 Pão', '5 Leite', '6 Ovos'])
+      await seeWaiting(page, 1)
       await page.reload()
       await seeWaiting(page, 1)
       await seeList(page, ['6 Ovos Mercado', '5 Leite Mercado', '5 Pão Mercado', '5 Sal Mercado'])

@@ -87,3 +87,15 @@ export const storeEntries = (page: Page, entries: object[]): Promise<unknown> =>
       transaction.oncomplete = () => resolve(opening.result.close())
     }
   })`)
+
+/** Reads the entries from IndexedDB as they are, without creating the database. */
+export const readEntries = (page: Page): Promise<{ name: string }[]> =>
+  page.evaluate(`new Promise(resolve => {
+    const opening = indexedDB.open('carrinho', 1)
+    opening.onupgradeneeded = () => opening.transaction.abort()
+    opening.onerror = event => resolve([], event.preventDefault())
+    opening.onsuccess = () => {
+      const reading = opening.result.transaction('entries').objectStore('entries').getAll()
+      reading.onsuccess = () => resolve(reading.result, opening.result.close())
+    }
+  })`)

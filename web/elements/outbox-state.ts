@@ -17,8 +17,9 @@ class OutboxState extends HTMLElement {
 
   private update(): void {
     const { pending, sent, saved } = outbox
-    const waiting = pending.filter(entry => !isHeld(entry))
-    const isWaiting = waiting.some(({ hasWaited }) => hasWaited)
+    // Exactly these are counted in `sent` later.
+    const waiting = pending.filter(entry => entry.hasWaited && !isHeld(entry))
+    const isWaiting = waiting.length > 0
     const summary = sent > 0 ? say('list.js.sent', { sent, saved }) : ''
     const text = isWaiting ? say('list.js.unsentCount', { count: waiting.length }) : summary
     if (text === this.text) return

@@ -61,6 +61,13 @@ export class Database {
         throw error
       }
     )
-    return Promise.race([opened, sleep(OPEN_TIMEOUT_MS).then(() => 'unresponsive' as const)])
+    const result = await Promise.race([opened, sleep(OPEN_TIMEOUT_MS).then(() => 'unresponsive' as const)])
+    // Tries again in the background, so that operations fail at once meanwhile.
+    if (result === 'unresponsive') {
+      this.open().catch(() => {
+        this.connection = undefined
+      })
+    }
+    return result
   }
 }
