@@ -76,6 +76,26 @@ describe('a list that a guest has open', suiteOptions, () => {
     await seeSaved(ana, ['✓ 5 Leite', '✓ 5 Pão'])
   })
 
+  test('keeps an addition back while a tick of the same item waits', async t => {
+    const ana = await signedIn(t, site.server)
+    await ana.addItem({ tipo: 'Leite' })
+    const proxy = await httpProxy(t, site.server.port)
+    const page = await openPage(t, site, { baseURL: proxy.url, losesConnections: true })
+    await page.goto(await invite(ana, { guest: '1' }))
+    proxy.intercept(({ url }) => (/\/(marcar|eventos)$/.test(String(url)) ? 'drop' : undefined))
+    await tickBox(page, 'Leite').check()
+    await seeWaiting(page, 1)
+    const field = page.getByLabel(say('quick.label'))
+    await field.fill('2 leite')
+    await field.press('Enter')
+    await page.getByText(say('list.js.tickFirst', { type: 'Leite' })).waitFor()
+    assert.equal(await field.inputValue(), '2 leite')
+    proxy.intercept()
+    await seeSent(page, 1)
+    await field.press('Enter')
+    await seeSaved(ana, ['2 Leite'])
+  })
+
   test('adds without repeating a tick that somebody has taken back', async t => {
     const ana = await signedIn(t, site.server)
     await ana.addItem({ tipo: 'Leite' })

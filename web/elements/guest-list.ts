@@ -1,8 +1,9 @@
+import { mustFollow } from '../outbox/dependencies.ts'
 import { findMissing, type ListCopy } from '../outbox/effects.ts'
 import { isReceipt, newEntry } from '../outbox/entry.ts'
 import { onOutboxChange, outbox, pageRequestedAt, pruneReceipts } from '../outbox/page.ts'
-import { parsePage, setText } from '../shared/dom.ts'
-import { isOurPage, requestSite } from '../shared/request.ts'
+import { get, parsePage, setText } from '../shared/dom.ts'
+import { isOurPage, requestSite, sleep } from '../shared/request.ts'
 import { say } from '../shared/texts.ts'
 import { markWaiting, showEntries } from './entry-effects.ts'
 import { boxIn, rowOf, typeIn } from './item-rows.ts'
@@ -10,6 +11,8 @@ import { describeChange, seenOn } from './others.ts'
 import { holdRows } from './steady-rows.ts'
 
 const TIMEOUT_MS = 10_000
+/** How long an addition waits for a tick of its item. */
+const SEND_TIMEOUT_MS = 3_000
 const POLL_MS = 5_000
 /** When the site is unavailable, or was requested too often from this network. */
 const RETRY_MS = 30_000
@@ -31,13 +34,9 @@ class GuestList extends HTMLElement {
     }
     this.addEventListener('change', ({ target }) => this.tick(target as HTMLInputElement))
     for (const box of this.boxes) if (box.checked !== box.defaultChecked) this.tick(box)
-    // The form only adds. Its checkboxes would repeat ticks that others may have taken back since.
-    this.closest('form')?.addEventListener('submit', () => {
-      const inputs = Array.from(this.querySelectorAll('input'))
-      for (const input of inputs) input.disabled = true
-      setTimeout(() => {
-        for (const input of inputs) input.disabled = false
-      })
+    this.closest('form')?.addEventListener('submit', event => {
+      event.preventDefault()
+      void this.add(event.target as HTMLFormElement)
     })
     onOutboxChange(() => this.showOutbox(this))
     void pruneReceipts(this.copy)
@@ -65,6 +64,21 @@ class GuestList extends HTMLElement {
     }
     void outbox.enqueue(entry, () => {}).then(() => this.schedulePoll(QUIET_MS))
     this.showOutbox(this)
+  }
+
+  /** Submits the form, unless its text would overtake a tick of the same item. */
+  private async add(form: HTMLFormElement): Promise<void> {
+    const fields = { entry: get<HTMLInputElement>(form, '#f-entry').value }
+    const addition = newEntry({ account: outbox.account, list: this.base, action: '', fields, name: '' })
+    const findEarlier = () => outbox.pending.find(tick => mustFollow(addition, tick))
+    if (findEarlier()) await Promise.race([outbox.send(), sleep(SEND_TIMEOUT_MS)])
+    const earlier = findEarlier()
+    if (earlier) return setText(document.getElementById('e-entry'), say('list.js.tickFirst', { type: earlier.name }))
+    // The checkboxes would repeat ticks that others may have taken back since.
+    const inputs = Array.from(this.querySelectorAll('input'))
+    for (const input of inputs) input.disabled = true
+    form.submit()
+    for (const input of inputs) input.disabled = false
   }
 
   private showOutbox(list: Element): void {

@@ -22,12 +22,14 @@ const namesItemOf = ({ fields }: Entry, other: Entry): boolean => {
   return text !== undefined && namesOf(other).some(name => wordsOf(text).includes(wordsOf(name)))
 }
 
+/** `/carrinho` is another path to one of the account's lists. */
+const mayShareList = (a: Entry, b: Entry): boolean => a.list === b.list || [a.list, b.list].includes('/carrinho')
+
 /** Whether two entries may concern the same item, so that `later` must not be sent first. */
 export const mustFollow = (later: Entry, earlier: Entry): boolean =>
   refersTo(later, earlier.key) ||
   itemsOf(later).some(id => itemsOf(earlier).includes(id)) ||
-  namesItemOf(later, earlier) ||
-  namesItemOf(earlier, later)
+  (mayShareList(later, earlier) && (namesItemOf(later, earlier) || namesItemOf(earlier, later)))
 
 /**
  * Replaces an entry's references to `parent`, which has its outcome or was discarded. Returns undefined if the entry only
@@ -62,9 +64,9 @@ export function resolveReferences(entry: Entry, parent: Entry): Entry | undefine
   return { ...resolved, fields: { was: String(known) } }
 }
 
-/** What became of the line that a temporary id stands for. Servers of release 1.0 report no `rows`. */
+/** What became of the line that a temporary id stands for. Servers of release 1.0 report no `rows`, so its item may be older. */
 function findResult({ outcome }: Entry, id: string): AddedRow['outcome'] | undefined {
   if (!outcome?.isAccepted) return undefined
   const { rows, status } = outcome.json as { rows?: AddedRow[]; status: string }
-  return rows?.[Number(id.split('_')[1])]?.outcome ?? (status === 'again' ? 'present' : 'created')
+  return rows?.[Number(id.split('_')[1])]?.outcome ?? (status === 'again' ? 'present' : 'merged')
 }

@@ -1,16 +1,22 @@
 // Pure functions from all stored entries to all stored entries. Each runs in one transaction, and may run twice.
 
+import type { Json } from '../shared/request.ts'
 import { refersTo, resolveReferences } from './dependencies.ts'
-import { type Entry, isPending, type Outcome } from './entry.ts'
+import { type AddedRow, type Entry, isPending, type Outcome } from './entry.ts'
+
+/** Whether an addition named an item that was on the list already. Servers of release 1.0 show that only by an offer. */
+function hasPresentItem(json: Json): boolean {
+  const { rows, action } = json as { rows?: AddedRow[]; action?: unknown }
+  return rows ? rows.some(row => row.outcome === 'present') : action !== undefined
+}
 
 /** Whether the user has to read the outcome or decide something, which a passing message is not enough for. */
 function needsAttention({ hasWaited }: Entry, { isAccepted, json }: Outcome): boolean {
   const { status, deleted, quantityDropped } = json
-  const { removed, kept, rows = [] } = json as Record<string, { outcome?: string }[] | undefined>
+  const { removed, kept } = json as Record<string, unknown[] | undefined>
   if (!isAccepted || quantityDropped === true || kept?.length) return true
   // The list was as the user wanted it already. That is news only to a user who is no longer watching.
-  const wasUnnecessary =
-    status === 'again' || deleted === false || removed?.length === 0 || rows.some(row => row.outcome === 'present')
+  const wasUnnecessary = status === 'again' || deleted === false || removed?.length === 0 || hasPresentItem(json)
   return wasUnnecessary && hasWaited === true
 }
 
