@@ -117,10 +117,11 @@ export class Ledger {
     return this.items.get(Number(id))
   }
 
-  dismiss(keys: readonly string[]): void {
+  /** Discarding an action that the page shows as waiting also discards those that depend on it. */
+  dismiss(keys: readonly string[], isShownAsWaiting = false): void {
     for (const action of keys.flatMap(key => this.find(key) ?? [])) {
       action.isDismissed = true
-      if (action.confirmedAt === undefined)
+      if (isShownAsWaiting || action.confirmedAt === undefined)
         this.dismiss(this.actions.filter(({ parent }) => parent === action).map(({ key }) => key))
     }
   }

@@ -130,7 +130,7 @@ export class Shopper {
     if (label === screen.say('list.js.sendAnyway')) {
       for (const action of ledger.actions) action.mayOvertake ||= action.page === this.page
       overtakingPages.add(this.page)
-    } else if (label !== screen.say('list.js.send') && label !== screen.say('list.js.retry')) ledger.dismiss(keys)
+    } else if (!sends(button)) ledger.dismiss(keys, sends(button.previousElementSibling))
     const [first] = actions
     const details = { description, names: actions.flatMap(({ names }) => names), rows: [] }
     await this.perform({ kind: 'accept offer', ...details }, () => button.click(), first?.listId)
@@ -161,5 +161,8 @@ export class Shopper {
     return this.page.document.querySelector(selector) as E
   }
 }
+
+const sends = (button: Element | null): boolean =>
+  [screen.say('list.js.send'), screen.say('list.js.retry')].includes(button?.textContent ?? '')
 
 const overtakingPages = new WeakSet<Page>()
