@@ -224,7 +224,7 @@ describe('the browser’s side', () => {
   const partOf = (path: string) => (dirname(path) === '.' ? path : (path.split('/')[0] ?? ''))
   const webFloors = [
     ['app.ts', 'cluster.ts', 'shops.ts', 'pictures.ts', 'paper.ts', 'usual.ts', 'email.ts', 'guest.ts', 'worker.ts'],
-    ['morph.ts', 'hints.ts', 'live.ts', 'earlier.ts'],
+    ['morph.ts', 'hints.ts', 'earlier.ts'],
     ['elements', 'cluster'],
     ['outbox', 'offline'],
     ['shared']

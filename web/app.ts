@@ -12,7 +12,9 @@ import './elements/try-again.ts'
 import './elements/send-again.ts'
 import './outbox/leaving.ts'
 import { isCachedPage, startOutbox } from './outbox/page.ts'
+import { watchLists } from './shared/list-news.ts'
 import './shared/menus.ts'
+import { keepListsHere } from './shared/offline.ts'
 import './shared/times.ts'
 
 function hasEarlier(): boolean {
@@ -37,16 +39,12 @@ const list = document.querySelector('item-list')
 if (list) {
   for (const begin of ['pointerdown', 'keydown']) addEventListener(begin, fetchMorph, { once: true })
   addEventListener('load', () => {
-    import('./live.ts')
-      .then(async ({ watchLists, keepListsHere }) => {
-        watchLists(
-          () => list.number,
-          news => list.hear(news),
-          reportSiteState
-        )
-        await keepListsHere(() => Promise.all([fetchMorph(), fetchHints()]))
-      })
-      .catch(() => {})
+    watchLists(
+      () => list.number,
+      news => list.hear(news),
+      reportSiteState
+    )
+    keepListsHere(() => Promise.all([fetchMorph(), fetchHints()])).catch(() => {})
   })
 }
 

@@ -256,6 +256,30 @@ describe('the outcome of a waiting change', suiteOptions, () => {
       await page.waitForURL('**/login?next=%2Fcarrinho%2F')
     })
 
+    test('stays live although no script but the first could be loaded', async t => {
+      const client = await signedIn(t, site.server)
+      const page = await openPage(t, site, { as: client, losesConnections: true })
+      await page.route(/\/static\/(?!app\.).*\.js$/, route => route.abort())
+      await page.goto('/carrinho/')
+      await client.addItem({ tipo: 'Chá' })
+      await tickBox(page, 'Chá').waitFor()
+    })
+
+    test('returns to the server’s rows after a receipt of an addition that changed nothing', async t => {
+      const { page, client } = await openList(t, site, { items: [{ tipo: 'Sal', local: 'Lidl' }, { tipo: 'Chá' }] })
+      await openStreaming(page, '/carrinho/?loja=Lidl')
+      const tea = (await client.items()).find(({ tipo }) => tipo === 'Chá')
+      const rows = [{ name: 'Chá', thousandths: 5000, unit: '', outcome: 'present' }]
+      const outcome = { isAccepted: true, at: Date.now(), json: { status: 'again', ids: [tea?.id], rows } }
+      const account = `receipt:${await accountOf(page)}`
+      const addition = { key: randomUUID(), list: '/carrinho', action: '', fields: {}, name: 'Chá', hasWaited: true }
+      await storeEntries(page, [{ ...addition, account, outcome, refusal: '' }])
+      const refreshed = page.waitForResponse('**/carrinho/?loja=Lidl')
+      await page.evaluate("dispatchEvent(new Event('pageshow'))")
+      await refreshed
+      await seeList(page, ['5 Sal Lidl'])
+    })
+
     test('follows a new name and a new role', async t => {
       const { page, owner, member } = await openAsMember(t)
       await owner.get('/carrinho/opcoes')

@@ -60,6 +60,7 @@ export interface Action extends Intent {
   isFulfilled?: boolean
   /** The server has processed it at least once without that result. */
   wasRejected?: boolean
+  wasRejectionDelivered?: boolean
   /** When a response that reported it as fulfilled last reached the device. */
   confirmedAt?: number
   wasLostInRestore?: boolean
@@ -228,7 +229,8 @@ export class Ledger {
   }
 
   private checkOrder(action: Action): void {
-    if (action.wasLostInRestore) return
+    // A rejection does not use up the key, so another tab's duplicate may still be applied. The manual states this limit.
+    if (action.wasLostInRestore || action.wasRejectionDelivered) return
     const overtaker = this.actions.find(
       other =>
         other.sequence > action.sequence &&

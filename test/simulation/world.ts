@@ -103,6 +103,7 @@ export class World {
       response,
       onDelivery() {
         if (isConfirmation) action.confirmedAt = clock.now
+        else if (action && !mustRetry) action.wasRejectionDelivered = true
       }
     }
   }

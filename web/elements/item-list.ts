@@ -296,7 +296,8 @@ export class ItemList extends HTMLElement {
     const pendingKeys = new Set(
       outbox.entries.filter(entry => isPending(entry) && copy.paths.includes(entry.list)).map(({ key }) => key)
     )
-    const hasSettled = [...this.pendingKeys].some(key => !pendingKeys.has(key))
+    // A receipt only approximates the server's page, and no live update follows one that changed nothing.
+    const hasSettled = !news.every(isPending) || [...this.pendingKeys].some(key => !pendingKeys.has(key))
     this.needsRedraw ||= hasSettled || news.length > 0
     if (hasSettled || (news.length > 0 && this.isOffline)) this.refreshWhenQuiet()
     this.pendingKeys = pendingKeys
