@@ -168,11 +168,14 @@ export class Ledger {
     const notDone = new Set(notDoneKeys.map(key => this.find(key)))
     for (const action of this.actions) {
       const { description, kind, isFulfilled, change } = action
+      // The manual's exception. A tab that could not store the confirmation may have sent the action again in vain.
+      const isLostInRestore = action.wasLostInRestore && action.confirmedAt !== undefined
+      const isExcused = isLostInRestore || action.isDismissed || action.diedWithPage
       if (notDone.has(action)) {
         // An addition that found its item on the list is fulfilled, and may still ask whether more is wanted.
         if (change && isFulfilled && kind !== 'add')
           this.report('one state', `${description}: done, but shown as not done`)
-      } else if (!isFulfilled && !action.isDismissed && !action.diedWithPage && !this.isCancelled(action)) {
+      } else if (!isFulfilled && !isExcused && !this.isCancelled(action)) {
         this.report('one state', `${description}: neither done, nor waiting, nor shown as not done`)
       }
     }
