@@ -202,6 +202,7 @@ async function askAll(store: Store): Promise<string[]> {
   await lists.removedSince(db, id, now)
   for await (const _ of history.back(db, id, { after: 0, before: 10 })) break
   await history.between(db, id, { after: 0, before: 10, limit: 10 })
+  await history.exists(db, id, 1)
 
   await pictures.touch(db, id, hash)
   await pictures.after(db, hash, 10)
