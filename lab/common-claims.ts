@@ -159,7 +159,7 @@ export function claimSurvived(
     claimServedDuring(stage, name, faults)
     stage.claim(
       `${name} is survived: ${describeAllowance(allowed)}`,
-      mayFail(allowed, failures.flat(), counts, customers),
+      mayFail(allowed, failures.flat(), failures, customers),
       `${counts.join(', ')} of the shoppers' requests failed (${describeFailures(failures.flat())})`
     )
     stage.claimLatency(

@@ -169,13 +169,13 @@ function judge(stage: Stage, { trial, rounds, history }: Outcome): void {
   )
   claimMuchCompared(stage, history, `${trial.row}: `)
   if (trial.failed !== undefined) {
-    const failures = rounds.map(round => round.failedRequests)
+    const failures = rounds.map(round => stage.failuresOf(round))
     // Of the whole trial, so that what failed after a repetition's time was up counts too.
     const bad = history.filter(line => line.outcome !== 'ok')
     stage.claim(
       `${trial.row}: failed requests`,
       mayFail(trial.failed, bad, failures, CUSTOMERS),
-      `${failures.join(', ')} (${describeFailures(bad)})`
+      `${failures.map(({ length }) => length).join(', ')} (${describeFailures(bad)})`
     )
   }
   // On connections of their own, through whichever web server has its turn: a customer's kept one may spare a sick server.

@@ -4,25 +4,41 @@ import type { Line } from '../workload/history.ts'
 const REQUEST_DEADLINE_MS = 8_000
 
 /**
- * Requests of the customers that may fail: a number; `in flight`: one for each customer and repetition, those that were on
- * the dead host's connections; `a page that retries`: those that waited for the database as long as a request may, or
- * came after one that did, if each got the site's own 503.
+ * Which of the customers' requests may fail:
+ * - a number: at most that many;
+ * - `in flight`: one action for each customer and repetition, on the dead host's connections or sent before the address moved;
+ * - `a page that retries`: those that waited for the database as long as a request may, or came after one that did, if each
+ *   got the site's own 503.
  */
 export type Allowance = number | 'in flight' | 'a page that retries'
 
-type Failure = Pick<Line, 'at' | 'ms' | 'server' | 'status'>
+type Failure = Pick<Line, 'at' | 'ms' | 'server' | 'status' | 'operation' | 'attempt'>
+
+/**
+ * Counts the actions that failed. A second click or a retry that gets no response is part of the same interruption: how
+ * long that lasts is a latency claim. Every error response counts.
+ */
+function countInterruptions(failures: readonly Failure[]): number {
+  const responses = failures.filter(line => line.status !== undefined)
+  const firstAttempts = failures.filter(line => line.status === undefined && (line.attempt ?? 1) === 1)
+  return responses.length + new Set(firstAttempts.map(line => line.operation ?? line)).size
+}
 
 /**
  * @param bad the customers' failed requests, of all repetitions
- * @param perRound how many of them touch each repetition
+ * @param perRound those that touch each repetition
  */
 export function mayFail(
   allowed: Allowance | undefined,
   bad: readonly Failure[],
-  perRound: readonly number[],
+  perRound: readonly (readonly Failure[])[],
   customers: number
 ): boolean {
-  if (allowed === 'in flight') return Math.max(...perRound) <= customers && bad.length <= customers * perRound.length
+  if (allowed === 'in flight')
+    return (
+      perRound.every(round => countInterruptions(round) <= customers) &&
+      countInterruptions(bad) <= customers * perRound.length
+    )
   if (allowed !== 'a page that retries') return bad.length <= (allowed ?? 0)
   // Each waited as long as it may, or came while its web server had been without a database for that long.
   const patient = bad.filter(line => line.ms >= 0.95 * REQUEST_DEADLINE_MS)

@@ -96,6 +96,23 @@ test('what was in flight on a dead host may fail where a scenario says so: once 
   assert.equal((await judgeSurvival(lost(7_000), survival)).passed, false)
 })
 
+test('a double click and its retries are one interrupted action while the address moves', async () => {
+  const refused = { outcome: 'fail', error: 'ECONNREFUSED' } as const
+  const survival = { withinMs: 3_000, mayFail: 'in flight' } as const
+  // Each of the six customers fails once from 3,200 ms on. `extra` is a seventh failure, of the first customer.
+  const judge = (first: Partial<Line>, extra: Partial<Line>) =>
+    judgeSurvival((at, line) => {
+      if (at === 3_200 && isRead(line)) return { ...refused, ...first }
+      if (at > 3_200 && at < 3_400 && isRead(line)) return refused
+      return at === 3_220 ? { who: 'c01', what: 'read', ...refused, ...extra } : {}
+    }, survival).then(({ passed }) => passed)
+  const undo = { what: 'undo', operation: 'one key' } as const
+  assert.equal(await judge(undo, undo), true, 'a double click')
+  assert.equal(await judge({}, { attempt: 2 }), true, 'a retry')
+  assert.equal(await judge(undo, { ...undo, operation: 'another key' }), false, 'a second action')
+  assert.equal(await judge({}, { attempt: 2, error: undefined, status: 502 }), false, 'a retry that gets an error page')
+})
+
 const slowRead = (at: number, line: Line): Partial<Line> => (isRead(line) && at === 3_200 ? { ms: 13_900 } : {})
 
 test('a missed latency target is reported and does not fail the run, also if the wait ends after the fault', async () => {
