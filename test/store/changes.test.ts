@@ -136,15 +136,14 @@ forEachEngine('numbered changes', engine => {
       const seen: number[] = []
       let isWriting = true
       const follow = (async () => {
-        let cursor = 0
-        while (isWriting || cursor < 120) {
+        for (let isLastRead = false; !isLastRead; ) {
+          // Decided before the query: only one that starts after the last commit is sure to see it.
+          isLastRead = !isWriting
           const rows = await site.database.query(
             `select c.version from changes c join lists l on l.id = c.list_id
-             where l.first_of = ${account} and c.version > ${cursor} order by c.version`
+             where l.first_of = ${account} and c.version > ${seen.at(-1) ?? 0} order by c.version`
           )
           seen.push(...rows.map(row => Number(row.version)))
-          cursor = seen.at(-1) ?? 0
-          if (!isWriting && rows.length === 0) break
         }
       })()
       const writer = async (server: 0 | 1) => {
@@ -152,9 +151,12 @@ forEachEngine('numbered changes', engine => {
           await Promise.all([0, 1, 2].map(n => add(account, `w${server}-${i}-${n}`, milk, server)))
         }
       }
-      await Promise.all([writer(0), writer(1)])
-      isWriting = false
-      await follow
+      try {
+        await Promise.all([writer(0), writer(1)])
+      } finally {
+        isWriting = false
+        await follow
+      }
       assert.deepEqual(
         seen,
         Array.from({ length: 120 }, (_, i) => i + 1)
