@@ -1,18 +1,15 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
-import { describe, type TestContext, test } from 'node:test'
-import type { Page, Route } from 'playwright-core'
+import { describe, test } from 'node:test'
+import type { Route } from 'playwright-core'
 import { httpProxy } from '../helper/http-proxy.ts'
-import { join } from '../helper/invitations.ts'
-import { type Client, cli, eventually, restoredBackup, signedIn, startServer } from '../helper.ts'
+import { join, setRole } from '../helper/invitations.ts'
+import { cli, restoredBackup, signedIn, startServer } from '../helper.ts'
 import {
   axeFindings,
   browserSite,
   noteSaid,
   openList,
-  openPage,
-  openStreaming,
-  pressInPanel,
   quickField,
   removeItem,
   say,
@@ -24,12 +21,12 @@ import {
   tickBox
 } from './browser.ts'
 import {
+  accountOf,
   add,
   disconnect,
   items,
   notice,
   openBehindProxy,
-  openCached,
   press,
   readEntries,
   seeWaiting,
@@ -39,7 +36,6 @@ import {
 } from './outbox.ts'
 
 const untouched = ['5 Sal', '5 Pão', '5 Leite', '5 Ovos']
-const accountOf = async (page: Page) => String(await page.locator('body').getAttribute('data-user'))
 
 describe('the outcome of a waiting change', suiteOptions, () => {
   const site = browserSite()
@@ -229,166 +225,5 @@ describe('the outcome of a waiting change', suiteOptions, () => {
       page,
       ['B2', 'B1', 'Ovos', 'Leite', 'Pão', 'Sal'].map(name => `5 ${name} Mercado`)
     )
-  })
-
-  async function setRole(owner: Client, member: Client, role: string): Promise<void> {
-    await member.get('/carrinho/')
-    const [, id = ''] = /data-user="(\d+)"/.exec(member.page) ?? []
-    await owner.get('/carrinho/partilhar')
-    assert.equal((await owner.post('/carrinho/partilhar/papel', { id, role })).status, 303)
-  }
-
-  describe('an open list', () => {
-    async function openAsMember(t: TestContext) {
-      const [owner, member] = [await signedIn(t, site.server), await signedIn(t, site.server)]
-      await owner.addItem({ tipo: 'Chá' })
-      const base = await join(owner, member)
-      const page = await openPage(t, site, { as: member })
-      await openStreaming(page, `${base}/`)
-      return { page, owner, member }
-    }
-
-    test('says that its session has ended, and leads to the login', async t => {
-      const { page, client, proxy } = await openBehindProxy(t, site)
-      await client.logout()
-      proxy.intercept()
-      await notice(page, say('list.js.signedOut')).getByRole('link').click()
-      await page.waitForURL('**/login?next=%2Fcarrinho%2F')
-    })
-
-    test('stays live although no script but the first could be loaded', async t => {
-      const client = await signedIn(t, site.server)
-      const page = await openPage(t, site, { as: client, losesConnections: true })
-      await page.route(/\/static\/(?!app\.).*\.js$/, route => route.abort())
-      await page.goto('/carrinho/')
-      await client.addItem({ tipo: 'Chá' })
-      await tickBox(page, 'Chá').waitFor()
-    })
-
-    test('returns to the server’s rows after a receipt of an addition that changed nothing', async t => {
-      const { page, client } = await openList(t, site, { items: [{ tipo: 'Sal', local: 'Lidl' }, { tipo: 'Chá' }] })
-      await openStreaming(page, '/carrinho/?loja=Lidl')
-      const tea = (await client.items()).find(({ tipo }) => tipo === 'Chá')
-      const rows = [{ name: 'Chá', thousandths: 5000, unit: '', outcome: 'present' }]
-      const outcome = { isAccepted: true, at: Date.now(), json: { status: 'again', ids: [tea?.id], rows } }
-      const account = `receipt:${await accountOf(page)}`
-      const addition = { key: randomUUID(), list: '/carrinho', action: '', fields: {}, name: 'Chá', hasWaited: true }
-      await storeEntries(page, [{ ...addition, account, outcome, refusal: '' }])
-      const refreshed = page.waitForResponse('**/carrinho/?loja=Lidl')
-      await page.evaluate("dispatchEvent(new Event('pageshow'))")
-      await refreshed
-      await seeList(page, ['5 Sal Lidl'])
-    })
-
-    test('follows a new name and a new role', async t => {
-      const { page, owner, member } = await openAsMember(t)
-      await owner.get('/carrinho/opcoes')
-      await owner.post('/carrinho/nome', { name: 'Casa' })
-      await page.getByRole('heading', { level: 1, name: 'Casa' }).waitFor()
-      await setRole(owner, member, 'reader')
-      await page.getByText(say('sharing.readOnly')).waitFor()
-      await setRole(owner, member, 'writer')
-      await quickField(page).waitFor()
-    })
-
-    test('keeps what a removed member has just written, as a notice on their own list', async t => {
-      const [owner, member] = [await signedIn(t, site.server), await signedIn(t, site.server)]
-      const base = await join(owner, member)
-      const page = await openPage(t, site, { as: member, isDeaf: true })
-      await page.goto(`${base}/`)
-      await setRole(owner, member, 'none')
-      await add(page, '12 peras')
-      await page.getByText(say('listClosed.text')).first().waitFor()
-      await page.getByRole('link', { name: say('error.lists') }).waitFor()
-      await page.goto('/carrinho/')
-      await press(notice(page, '12 peras'), say('list.js.rewrite'))
-      assert.equal(await quickField(page).inputValue(), '12 peras')
-    })
-
-    test('does not tell a removed member that they can restore it', async t => {
-      const { page, owner, member } = await openAsMember(t)
-      await setRole(owner, member, 'none')
-      await page.getByText(say('listClosed.text')).waitFor()
-    })
-  })
-
-  describe('the offline copy', () => {
-    test('has a change that was confirmed just before the page closed', async t => {
-      const { page, client, proxy } = await openBehindProxy(t, site, { serviceWorkers: 'allow' })
-      proxy.intercept(({ method }) => (method === 'GET' ? 'drop' : undefined))
-      await pressInPanel(page, 'Ovos', 'list.more')
-      await page.getByText(say('list.js.counted', { type: 'Ovos', amount: '6' })).waitFor()
-      await page.close()
-      const reopened = await page.context().newPage()
-      await openCached(reopened)
-      await seeList(reopened, ['6 Ovos Mercado', '5 Leite Mercado', '5 Pão Mercado', '5 Sal Mercado'])
-      await seeSaved(client, ['5 Sal', '5 Pão', '5 Leite', '6 Ovos'])
-    })
-
-    test('has the changes that the service worker sent', async t => {
-      const { page, client, proxy } = await openBehindProxy(t, site, { serviceWorkers: 'allow' })
-      disconnect(proxy)
-      await tickBox(page, 'Leite').click()
-      await add(page, '2 peras')
-      await seeWaiting(page, 2)
-      await page.goto('about:blank')
-      proxy.intercept(({ method }) => (method === 'GET' ? 'drop' : undefined))
-      await syncInBackground(page, proxy.url)
-      await seeSaved(client, ['5 Sal', '5 Pão', '✓ 5 Leite', '5 Ovos', '2 peras'])
-      await openCached(page)
-      await seeList(page, [
-        `2 peras ${say('list.js.latest')}`,
-        '5 Ovos Mercado',
-        '5 Pão Mercado',
-        '5 Sal Mercado',
-        '✓ Leite 5'
-      ])
-    })
-
-    test('counts a step once whose response was lost, and shows an undo that waits', async t => {
-      const { page, client, proxy } = await openBehindProxy(t, site)
-      const loseResponse = async (route: Route) => {
-        await route.fetch()
-        proxy.intercept(({ url }) => (url?.endsWith('/quantidade') ? 'drop' : undefined))
-        await route.abort()
-      }
-      await page.route('**/quantidade', loseResponse, { times: 1 })
-      await removeItem(page, 'Sal')
-      await page.getByText(say('list.js.removed', { type: 'Sal' })).waitFor()
-      await page.locator('#items li', { hasText: 'Sal' }).waitFor({ state: 'detached' })
-      proxy.intercept(({ url }) => (url?.endsWith('/anular') ? 'drop' : undefined))
-      await press(page.locator('toast-region'), say('undo.button'))
-      await tickBox(page, 'Sal').waitFor()
-      proxy.intercept()
-      await seeNothingWaits(page)
-
-      await waitUntilTappable(page)
-      await pressInPanel(page, 'Ovos', 'list.more')
-      await seeSaved(client, ['5 Sal', '5 Pão', '5 Leite', '6 Ovos'])
-      await seeWaiting(page, 1)
-      await page.reload()
-      await seeWaiting(page, 1)
-      await seeList(page, ['6 Ovos Mercado', '5 Leite Mercado', '5 Pão Mercado', '5 Sal Mercado'])
-    })
-
-    test('opens from the home page, and is filtered by shop', async t => {
-      const shops = [{ tipo: 'Pão', local: 'Padaria' }, { tipo: 'Sal', local: '' }, { tipo: 'Leite' }]
-      const { page, client, proxy } = await openBehindProxy(t, site, { items: shops, serviceWorkers: 'allow' })
-      const all = ['5 Sal Em qualquer loja', '5 Leite Mercado', '5 Pão Padaria']
-      disconnect(proxy)
-      await openCached(page, '/')
-      await seeList(page, all)
-      await page.locator('#ways').getByRole('link', { name: 'Padaria' }).click()
-      await seeList(page, ['5 Pão Padaria', '5 Sal Em qualquer loja'])
-      await page.locator('#ways [aria-current]').getByText('Padaria').waitFor()
-      await add(page, 'broa')
-      await seeWaiting(page, 1)
-      await page.getByRole('link', { name: say('list.allShops') }).click()
-      await seeList(page, [`1 broa ${say('list.js.unsent')}`, ...all])
-      proxy.intercept()
-      await eventually(async () =>
-        assert.equal((await client.items()).find(({ tipo }) => tipo === 'broa')?.local, 'Padaria')
-      )
-    })
   })
 })

@@ -99,3 +99,6 @@ export const readEntries = (page: Page): Promise<{ name: string }[]> =>
       reading.onsuccess = () => resolve(reading.result, opening.result.close())
     }
   })`)
+
+export const accountOf = async (page: Page): Promise<string> =>
+  String(await page.locator('body').getAttribute('data-user'))

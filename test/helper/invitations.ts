@@ -39,3 +39,11 @@ export async function join(owner: Client, guest: Client, form: Record<string, st
   assert.equal(reply.status, 303, visibleText(reply.text))
   return (reply.headers.location ?? '').replace(/\/$/, '')
 }
+
+/** Changes a member's role on the owner's first list. The role `none` removes the member. */
+export async function setRole(owner: Client, member: Client, role: string): Promise<void> {
+  await member.get('/carrinho/')
+  const [, id = ''] = /data-user="(\d+)"/.exec(member.page) ?? []
+  await owner.get('/carrinho/partilhar')
+  assert.equal((await owner.post('/carrinho/partilhar/papel', { id, role })).status, 303)
+}

@@ -1,0 +1,93 @@
+import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
+import { describe, type TestContext, test } from 'node:test'
+import { join, setRole } from '../helper/invitations.ts'
+import { signedIn } from '../helper.ts'
+import {
+  browserSite,
+  openList,
+  openPage,
+  openStreaming,
+  quickField,
+  say,
+  seeList,
+  suiteOptions,
+  tickBox
+} from './browser.ts'
+import { accountOf, add, notice, openBehindProxy, press, storeEntries } from './outbox.ts'
+
+describe('an open list', suiteOptions, () => {
+  const site = browserSite()
+
+  async function openAsMember(t: TestContext) {
+    const [owner, member] = [await signedIn(t, site.server), await signedIn(t, site.server)]
+    await owner.addItem({ tipo: 'Chá' })
+    const base = await join(owner, member)
+    const page = await openPage(t, site, { as: member })
+    await openStreaming(page, `${base}/`)
+    return { page, owner, member }
+  }
+
+  test('says that its session has ended, and leads to the login', async t => {
+    const { page, client, proxy } = await openBehindProxy(t, site)
+    await client.logout()
+    proxy.intercept()
+    await notice(page, say('list.js.signedOut')).getByRole('link').click()
+    await page.waitForURL('**/login?next=%2Fcarrinho%2F')
+  })
+
+  test('stays live although no script but the first could be loaded', async t => {
+    const client = await signedIn(t, site.server)
+    const page = await openPage(t, site, { as: client, losesConnections: true })
+    await page.route(/\/static\/(?!app\.).*\.js$/, route => route.abort())
+    await page.goto('/carrinho/')
+    await client.addItem({ tipo: 'Chá' })
+    await tickBox(page, 'Chá').waitFor()
+  })
+
+  test('returns to the server’s rows after a receipt of an addition that changed nothing', async t => {
+    const { page, client } = await openList(t, site, { items: [{ tipo: 'Sal', local: 'Lidl' }, { tipo: 'Chá' }] })
+    await openStreaming(page, '/carrinho/?loja=Lidl')
+    const tea = (await client.items()).find(({ tipo }) => tipo === 'Chá')
+    const rows = [{ name: 'Chá', thousandths: 5000, unit: '', outcome: 'present' }]
+    const outcome = { isAccepted: true, at: Date.now(), json: { status: 'again', ids: [tea?.id], rows } }
+    const account = `receipt:${await accountOf(page)}`
+    const addition = { key: randomUUID(), list: '/carrinho', action: '', fields: {}, name: 'Chá', hasWaited: true }
+    await storeEntries(page, [{ ...addition, account, outcome, refusal: '' }])
+    const refreshed = page.waitForResponse('**/carrinho/?loja=Lidl')
+    await page.evaluate("dispatchEvent(new Event('pageshow'))")
+    await refreshed
+    await seeList(page, ['5 Sal Lidl'])
+  })
+
+  test('follows a new name and a new role', async t => {
+    const { page, owner, member } = await openAsMember(t)
+    await owner.get('/carrinho/opcoes')
+    await owner.post('/carrinho/nome', { name: 'Casa' })
+    await page.getByRole('heading', { level: 1, name: 'Casa' }).waitFor()
+    await setRole(owner, member, 'reader')
+    await page.getByText(say('sharing.readOnly')).waitFor()
+    await setRole(owner, member, 'writer')
+    await quickField(page).waitFor()
+  })
+
+  test('keeps what a removed member has just written, as a notice on their own list', async t => {
+    const [owner, member] = [await signedIn(t, site.server), await signedIn(t, site.server)]
+    const base = await join(owner, member)
+    const page = await openPage(t, site, { as: member, isDeaf: true })
+    await page.goto(`${base}/`)
+    await setRole(owner, member, 'none')
+    await add(page, '12 peras')
+    await page.getByText(say('listClosed.text')).first().waitFor()
+    await page.getByRole('link', { name: say('error.lists') }).waitFor()
+    await page.goto('/carrinho/')
+    await press(notice(page, '12 peras'), say('list.js.rewrite'))
+    assert.equal(await quickField(page).inputValue(), '12 peras')
+  })
+
+  test('does not tell a removed member that they can restore it', async t => {
+    const { page, owner, member } = await openAsMember(t)
+    await setRole(owner, member, 'none')
+    await page.getByText(say('listClosed.text')).waitFor()
+  })
+})
