@@ -187,7 +187,7 @@ export async function buildApp({
   const lists = listRules(store)
   const importing = importRules(store, lists)
   const fileRoom = uploadRoom({ bytes: MAX_FILE, heldBytes: 6 * MAX_FILE, ofAccount: 2 })
-  const sharing = sharingRules(store)
+  const sharing = sharingRules(store, config.sessionSecrets)
   const pictures = pictureRules(store, files)
   const room = uploadRoom({ bytes: MAX_SENT_MB * MEGABYTE, heldBytes: 3 * MAX_SENT_MB * MEGABYTE, ofAccount: 2 })
   const history = historyRules(store)

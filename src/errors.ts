@@ -9,6 +9,7 @@ type ErrorPage =
   | 'busy'
   | 'picturesAway'
   | 'full'
+  | 'historyFull'
   | 'readOnly'
   | 'notFound'
   | 'listGone'
@@ -69,6 +70,13 @@ export const databaseUnavailable = (cause?: unknown) =>
 /** No database node has room for what was to be written. What was acknowledged is there, and can be read. */
 export const storageFull = (cause?: unknown) =>
   new AppError('storage_full', 503, 'full', { cause, retryAfterSeconds: 10 })
+
+/** The account has written as much history as it may in a day. Nothing was done, and the request may be repeated. */
+export const historyLimitReached = (retryAfterSeconds: number) =>
+  new AppError('history_limit', 429, 'historyFull', {
+    retryAfterSeconds,
+    params: { count: Math.ceil(retryAfterSeconds / 3600) }
+  })
 
 /** No database node takes writes. What was acknowledged is there, and can be read. */
 export const databaseReadOnly = (cause?: unknown) =>

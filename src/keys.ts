@@ -1,4 +1,4 @@
-import { hash, randomBytes, randomUUID } from 'node:crypto'
+import { hash, hkdfSync, randomBytes, randomUUID } from 'node:crypto'
 
 /** SHA-256 of the parts, told apart from each other, as 43 characters. */
 export function digest(...parts: (string | number)[]): string {
@@ -15,3 +15,10 @@ export const newKey = (): string => Buffer.from(randomUUID().replaceAll('-', '')
 
 /** A secret, such as that of a link: 128 random bits as 22 characters. A UUID has only 122. */
 export const newSecret = (): string => randomBytes(16).toString('base64url')
+
+/**
+ * Derives a secret from each of the site's secrets, the current one first. A repeated request can so be shown the same secret
+ * again, although only its hash is stored. `seed` must include something that is not stored.
+ */
+export const deriveSecrets = (purpose: string, secrets: readonly string[], seed: string, bytes: number): Buffer[] =>
+  secrets.map(secret => Buffer.from(hkdfSync('sha256', secret, seed, `carrinho ${purpose}`, bytes)))

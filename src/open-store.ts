@@ -51,7 +51,11 @@ export const openStore = async (config: Config, events: StoreEvents): Promise<St
   storeOn(await openDialect(config, events), config, events)
 
 /** The queries of every table, and `begin`, which starts a session to run them in. */
-export function storeOn(dialect: Dialect, { limits }: Pick<Config, 'limits'>, events: StoreEvents) {
+export function storeOn(
+  dialect: Dialect,
+  { limits, historyLimitBytes }: Pick<Config, 'limits' | 'historyLimitBytes'>,
+  events: StoreEvents
+) {
   const sessions = sessionStore()
 
   return {
@@ -65,7 +69,7 @@ export function storeOn(dialect: Dialect, { limits }: Pick<Config, 'limits'>, ev
     history: historyStore,
     pictures: pictureStore,
     sessions,
-    changes: changeStore(),
+    changes: changeStore(historyLimitBytes),
     remembered: rememberedStore,
     shopOrders: shopOrderStore,
     loginFailures: loginFailureStore,

@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { finishDeletions } from './accounts/clearing.ts'
 import { FAILURE_WINDOW_MS } from './accounts/login-throttle.ts'
 import type { Files } from './files/files.ts'
+import { USAGE_WINDOW_MS } from './lists/history-limit.ts'
 import { sweep } from './lists/pictures/sweep.ts'
 import type { Store } from './open-store.ts'
 import { deleteOverdue, type Prunable } from './store/overdue.ts'
@@ -26,6 +27,7 @@ const KEEP_MAILS_MS = 2 * 24 * 60 * 60_000
 export const overdue = (now: number): Record<Prunable, number> => ({
   sessions: now,
   changes: now - KEEP_CHANGES_MS,
+  historyUsage: now - USAGE_WINDOW_MS,
   lists: now - KEEP_CHANGES_MS,
   invitations: now - KEEP_CHANGES_MS,
   loginFailures: now - FAILURE_WINDOW_MS,
@@ -42,9 +44,9 @@ export async function prune(store: Store, now = Date.now(), signal?: AbortSignal
   for (const [what, before] of Object.entries(overdue(now)) as [Prunable, number][]) {
     for (let batch = 0; batch < MAX_BATCHES && !signal?.aborted; batch++) {
       const db = store.beginJob('pruning')
-      const deleted = await db.repeatable(() => deleteOverdue(db, what, before, BATCH))
-      pruned += deleted
-      if (deleted < BATCH) break
+      const { count, hasMore } = await db.repeatable(() => deleteOverdue(db, what, before, BATCH))
+      pruned += count
+      if (!hasMore) break
       await sleep(PAUSE_MS)
     }
   }

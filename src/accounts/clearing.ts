@@ -1,11 +1,11 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { sharingRules } from '../lists/sharing.ts'
+import { handOverRules } from '../lists/hand-over.ts'
 import type { Store } from '../open-store.ts'
 import type { Db, DbSession } from '../store/db-session.ts'
 import { type Belonging, ofAccount, ofList, traces } from '../store/tables.ts'
 
 /** Rows deleted per statement: few enough that locks are short and a cluster replicates them at once. */
-const BATCH = 1000
+const BATCH = 500
 const LISTS = 100
 const TRIES = 5
 const PAUSE_MS = 500
@@ -20,7 +20,7 @@ export async function closeDoors({ belongings }: Store, db: Db, accountId: numbe
  * session for each. Where that gives undefined, the rest is left to who comes after.
  */
 export async function clear(
-  { belongings, history }: Pick<Store, 'belongings' | 'history'>,
+  { belongings, history, pictures }: Pick<Store, 'belongings' | 'history' | 'pictures'>,
   accountId: number,
   next: () => DbSession | undefined,
   keep: readonly string[] = []
@@ -38,18 +38,24 @@ export async function clear(
   for (let after: number | undefined; ; ) {
     const db = next()
     if (!db) return 'interrupted'
-    const { rows, last } = await belongings.read(db, lists, accountId, after, LISTS)
+    const { rows, last, hasMore } = await belongings.read(db, lists, accountId, after, LISTS)
     for (const { id } of rows) {
       for (const one of ofList) if (!(await clearOne(one, Number(id)))) return 'interrupted'
     }
-    if (rows.length < LISTS) break
+    if (!hasMore) break
     after = Number(last)
   }
   // A change holds its list's row until it is written down, and there is none once the list is gone: changes go after lists.
   const others = ofAccount.filter(one => one !== lists)
+  for (let after: string | undefined = ''; after !== undefined; ) {
+    const db = next()
+    if (!db) return 'interrupted'
+    const from: string = after
+    after = await db.repeatable(() => history.disown(db, accountId, from))
+  }
   const db = next()
   if (!db) return 'interrupted'
-  await db.repeatable(() => history.disown(db, accountId))
+  await db.repeatable(() => pictures.disown(db, accountId))
   for (const one of [lists, ...traces, ...others].filter(({ name }) => !keep.includes(name))) {
     if (!(await clearOne(one, accountId))) return 'interrupted'
   }
@@ -58,9 +64,7 @@ export async function clear(
 
 /** Takes away what an account that was closed has, and then its row. Lists that others use are theirs from now on. */
 async function clearAway(store: Store, accountId: number, next: () => DbSession | undefined): Promise<boolean> {
-  const first = next()
-  if (!first) return false
-  await sharingRules(store).handOverAll(first, accountId)
+  if (!(await handOverRules(store).handOverAll(accountId, next))) return false
   // Twice: a request that was at it when the account was closed may have begun another list, or remembered a name.
   for (let pass = 0; pass < 2; pass++) {
     if ((await clear(store, accountId, next)) === 'interrupted') return false

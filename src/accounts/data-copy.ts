@@ -11,33 +11,38 @@ const PART_MS = 8000
 /** How long the request itself spends deleting: less than balancers wait for an answer. */
 const AT_ONCE_MS = 800
 
+type CopiedRow = Record<string, unknown>
+
 export type AccountData = ReturnType<typeof accountDataRules>
 
 export function accountDataRules(store: Store) {
-  const { belongings } = store
+  const { belongings, history } = store
 
   /** Pages of what an account or a list has; each is read when the one before was taken. */
-  async function* pages(db: DbSession, one: Belonging, owner: number): AsyncGenerator<Row[], void> {
+  async function* pages(db: DbSession, one: Belonging, owner: number): AsyncGenerator<CopiedRow[], void> {
     let after: Key | undefined
     while (true) {
-      const { rows, last } = await belongings.read(db.next(PART_MS), one, owner, after, PART_SIZE)
-      if (rows.length > 0) yield rows
-      if (rows.length < PART_SIZE) return
+      const { rows, last, hasMore } = await belongings.read(db.next(PART_MS), one, owner, after, PART_SIZE)
+      const page = rows.map(readable)
+      const details = page.flatMap(({ detail }) => (typeof detail === 'object' && detail ? [detail] : []))
+      await history.fillMemberNames(db.next(PART_MS), details)
+      if (page.length > 0) yield page
+      if (!hasMore) return
       after = last
     }
   }
 
   /** The pages of several owners in turn. */
-  async function* pagesOfAll(db: DbSession, one: Belonging, owners: number[]): AsyncGenerator<Row[], void> {
+  async function* pagesOfAll(db: DbSession, one: Belonging, owners: number[]): AsyncGenerator<CopiedRow[], void> {
     for (const owner of owners) yield* pages(db, one, owner)
   }
 
   /** `,"name":[…]`, never held whole. */
-  async function* section(name: string, all: AsyncIterable<Row[]>): AsyncGenerator<string, void> {
+  async function* section(name: string, all: AsyncIterable<CopiedRow[]>): AsyncGenerator<string, void> {
     yield `,\n${JSON.stringify(name)}:[`
     let between = '\n'
     for await (const rows of all) {
-      yield between + rows.map(row => JSON.stringify(readable(row))).join(',\n')
+      yield between + rows.map(row => JSON.stringify(row)).join(',\n')
       between = ',\n'
     }
     yield ']'
@@ -69,7 +74,7 @@ export function accountDataRules(store: Store) {
   }
 }
 
-async function* noting(all: AsyncIterable<Row[]>, ids: number[]): AsyncGenerator<Row[], void> {
+async function* noting(all: AsyncIterable<CopiedRow[]>, ids: number[]): AsyncGenerator<CopiedRow[], void> {
   for await (const rows of all) {
     for (const { id } of rows) ids.push(Number(id))
     yield rows
@@ -77,7 +82,7 @@ async function* noting(all: AsyncIterable<Row[]>, ids: number[]): AsyncGenerator
 }
 
 /** Turns timestamps into ISO dates, and stored JSON into objects. */
-const readable = (row: Row): object =>
+const readable = (row: Row): CopiedRow =>
   Object.fromEntries(
     Object.entries(row).map(([name, value]) => {
       if (typeof value === 'number' && /(^a|A)t$/.test(name)) return [name, new Date(value).toISOString()]

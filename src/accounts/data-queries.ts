@@ -1,5 +1,6 @@
-import { and, asc, count, eq, getTableColumns, gt, lte } from 'drizzle-orm'
+import { and, asc, count, eq, getTableColumns, gt, lte, type SQL, sql } from 'drizzle-orm'
 import { quantityIn } from '../lists/quantity.ts'
+import { type Batch, byteLength, findBatch } from '../store/batches.ts'
 import type { Db } from '../store/db.ts'
 import { type Belonging, items } from '../store/tables.ts'
 
@@ -14,31 +15,53 @@ export const belongingStore = {
     return row?.n ?? 0
   },
 
-  /** What an account or a list has, in the order of its keys, at most `limit` rows after the one with key `after`. */
-  async read(db: Db, { table, of, key, hidden }: Belonging, owner: number, after: Key | undefined, limit: number) {
+  /** Reads the next batch of what an account or a list has, in the order of its keys: up to `limit` rows after the key `after`. */
+  async read(
+    db: Db,
+    belonging: Belonging,
+    owner: number,
+    after: Key | undefined,
+    limit: number
+  ): Promise<Batch<Row> & { last: Key | undefined }> {
+    const { table, of, key, hidden } = belonging
+    const isLeft = and(eq(of, owner), after === undefined ? undefined : gt(key, after))
+    const { last, hasMore } = await findEnd(db, belonging, isLeft, limit)
+    if (last === undefined) return { rows: [], last, hasMore }
     const shown = Object.entries(getTableColumns(table)).filter(([name]) => !hidden.includes(name))
     const found = await db
-      .select({ key, row: Object.fromEntries(shown) })
+      .select(Object.fromEntries(shown))
       .from(table)
-      .where(and(eq(of, owner), after === undefined ? undefined : gt(key, after)))
+      .where(and(isLeft, lte(key, last)))
       .orderBy(asc(key))
-      .limit(limit)
-    const rows = found.map(({ row }) => row as Row)
-    return { rows: table === items ? rows.map(withItsQuantity) : rows, last: found.at(-1)?.key as Key | undefined }
+    const rows = found as Row[]
+    return { rows: table === items ? rows.map(withItsQuantity) : rows, last, hasMore }
   },
 
-  /** Takes away about `limit` rows, to be asked again until it says that nothing is left. */
-  async removeSome(db: Db, { table, of, key }: Belonging, owner: number, limit: number): Promise<'more' | 'none'> {
+  /** Deletes a batch of up to `limit` rows. Call it again until it returns `none`. */
+  async removeSome(db: Db, belonging: Belonging, owner: number, limit: number): Promise<'more' | 'none'> {
+    const { table, of, key } = belonging
     const isMine = eq(of, owner)
-    const inOrder = db.select({ key }).from(table).where(isMine).orderBy(asc(key))
-    const [last] = await inOrder.limit(1).offset(limit - 1)
-    await db.delete(table).where(and(isMine, last && lte(key, last.key)))
-    return last ? 'more' : 'none'
+    const { last, hasMore } = await findEnd(db, belonging, isMine, limit)
+    if (last !== undefined) await db.delete(table).where(and(isMine, lte(key, last)))
+    return hasMore ? 'more' : 'none'
   },
 
   async removeAll(db: Db, { table, of }: Belonging, owner: number): Promise<void> {
     await db.delete(table).where(eq(of, owner))
   }
+}
+
+/** Finds the key with which the first batch of the matching rows ends; undefined if no row matches. */
+async function findEnd(
+  db: Db,
+  { table, key, large }: Belonging,
+  condition: SQL | undefined,
+  maxRows: number
+): Promise<{ last: Key | undefined; hasMore: boolean }> {
+  const columns = { key, bytes: large ? byteLength(large) : sql`0`.mapWith(Number) }
+  const probe = (limit: number) => db.select(columns).from(table).where(condition).orderBy(asc(key)).limit(limit)
+  const { rows, hasMore } = await findBatch(probe, maxRows)
+  return { last: rows.at(-1)?.key as Key | undefined, hasMore }
 }
 
 /** Gives the quantity that lists show, also where the whole number was changed directly in the database. */

@@ -1,7 +1,7 @@
 import { and, count, desc, eq, isNull, notLike, type SQL } from 'drizzle-orm'
 import { emailKey } from '../login-key.ts'
 import type { Db } from '../store/db.ts'
-import { accounts } from '../store/tables.ts'
+import { accounts, LEAVING } from '../store/tables.ts'
 
 export interface Account {
   id: number
@@ -23,9 +23,6 @@ export interface Identity {
   name: string
   email: string
 }
-
-/** Stored as the password of an account that is being deleted. No password matches it. */
-const LEAVING = '*deleted: carrinho takes away what is left'
 
 /** Stored as the password of an account that signs in only by this OpenID login. No password matches it. */
 export const noPasswordOf = (openIdLogin: string): string => `*openid: ${openIdLogin}`

@@ -41,6 +41,8 @@ export interface Config {
   files: { path: string; isOwn: boolean; limitMs: number } | undefined
   /** The first signs, all verify. */
   sessionSecrets: string[]
+  /** How much history an account may write in a day; 0: no limit. */
+  historyLimitBytes: number
   sessionMaxAgeMs: number
   sessionIdleMs: number
   serverName: string
@@ -103,6 +105,7 @@ export function readConfig(env: Env = process.env): Config {
       requestMs: reader.integer('CLIENT_REQUEST_MS', 30_000, 100, 3_600_000),
       readMs: reader.integer('CLIENT_READ_MS', 120_000, 100, 3_600_000)
     },
+    historyLimitBytes: reader.integer('HISTORY_LIMIT_MB', 64, 0, 100_000) * 1024 * 1024,
     causalReads: reader.oneOf('CAUSAL_READS', 'on', ['on', 'off']) === 'on',
     dataDir,
     files: readFilesDir(reader, database, dataDir),

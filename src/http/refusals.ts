@@ -1,10 +1,10 @@
 import { MAX_TOKENS } from '../accounts/tokens/rules.ts'
 import type { MessageKey, Params } from '../i18n/index.ts'
+import { MAX_INVITATIONS, MAX_MEMBERS } from '../lists/invitations.ts'
 import { MAX_ITEMS } from '../lists/items.ts'
-import { MAX_LISTS } from '../lists/lists.ts'
+import { MAX_JOINED, MAX_LISTS, MAX_WITH_DELETED } from '../lists/list-limits.ts'
 import { MAX_OF_ACCOUNT, MAX_OF_ITEM } from '../lists/pictures/hashes.ts'
 import { MAX_QUANTITY } from '../lists/quantity.ts'
-import { MAX_INVITATIONS, MAX_MEMBERS } from '../lists/sharing.ts'
 import { MAX_SHOPS } from '../lists/shops/rules.ts'
 import { Problem, type ProblemCode } from './api/problem.ts'
 
@@ -39,6 +39,19 @@ export const refusals = {
   sameList: { problem: 'same_list', error: 'same_list', key: 'lists.sameList' },
   firstList: { problem: 'first_list', error: 'first_list', key: 'lists.first' },
   tooManyLists: { problem: 'lists_full', error: 'too_many_lists', key: 'lists.tooMany', params: { max: MAX_LISTS } },
+  tooManyDeleted: {
+    problem: 'deleted_lists_full',
+    error: 'too_many_deleted_lists',
+    key: 'lists.tooManyDeleted',
+    params: { max: MAX_WITH_DELETED }
+  },
+  tooManyJoined: {
+    problem: 'joined_lists_full',
+    error: 'too_many_joined_lists',
+    key: 'sharing.tooManyJoined',
+    params: { max: MAX_JOINED }
+  },
+  heirFull: { error: 'heir_full', key: 'sharing.heirFull' },
   tooManyShops: { problem: 'shops_full', error: 'too_many_shops', key: 'shops.tooMany', params: { max: MAX_SHOPS } },
   tooManyTokens: { error: 'tokens_full', key: 'tokens.full', params: { max: MAX_TOKENS } },
   tooManyPictures: {
@@ -51,6 +64,12 @@ export const refusals = {
     problem: 'account_pictures_full',
     error: 'account_full',
     key: 'picture.accountFull',
+    params: { max: MAX_OF_ACCOUNT }
+  },
+  ownerFull: {
+    problem: 'account_pictures_full',
+    error: 'account_full',
+    key: 'picture.ownerFull',
     params: { max: MAX_OF_ACCOUNT }
   },
   used: { problem: 'invitation_closed', error: 'used', key: 'invited.used' },

@@ -52,6 +52,7 @@ export type PageName =
   | 'list-options'
   | 'sharing'
   | 'invitation'
+  | 'invitation-closed'
   | 'invited'
   | 'guest'
   | 'move'

@@ -47,6 +47,11 @@ export const common: Texts<typeof pt> = {
   'unavailable.title': 'Back in a moment',
   'unavailable.text':
     'The database is not answering. What was already on the list is safe. It usually takes a few seconds.',
+  'historyFull.title': 'Too many changes in one day',
+  'historyFull.text': {
+    one: 'The limit on changes in a day has been reached, so this one is not saved yet. Try again in an hour.',
+    other: 'The limit on changes in a day has been reached, so this one is not saved yet. Try again in {count} hours.'
+  },
   'full.title': 'There is no room to save this',
   'full.text':
     'The disk of this service is full. What was on your list is still there to be read; what you sent just now is not saved yet.',

@@ -47,6 +47,12 @@ export const common: Texts<typeof pt> = {
   'unavailable.title': 'Enseguida volvemos',
   'unavailable.text':
     'La base de datos no responde. Lo que ya estaba en la lista está guardado. Suele tardar pocos segundos.',
+  'historyFull.title': 'Demasiados cambios en un solo día',
+  'historyFull.text': {
+    one: 'Se ha alcanzado el límite de cambios por día y este aún no se ha guardado. Inténtalo otra vez dentro de una hora.',
+    other:
+      'Se ha alcanzado el límite de cambios por día y este aún no se ha guardado. Inténtalo otra vez dentro de {count} horas.'
+  },
   'full.title': 'No hay espacio para guardarlo',
   'full.text':
     'El disco de este servicio está lleno. Lo que ya estaba en la lista sigue ahí y se puede ver; lo que acabas de enviar todavía no se ha guardado.',

@@ -44,6 +44,12 @@ export const common = {
   'unavailable.title': 'Já voltamos',
   'unavailable.text':
     'A base de dados não está a responder. O que já estava na lista está guardado. Costuma demorar poucos segundos.',
+  'historyFull.title': 'Demasiadas alterações num só dia',
+  'historyFull.text': {
+    one: 'O limite de alterações por dia foi atingido e esta ainda não foi guardada. Tente outra vez daqui a uma hora.',
+    other:
+      'O limite de alterações por dia foi atingido e esta ainda não foi guardada. Tente outra vez daqui a {count} horas.'
+  },
   'full.title': 'Não há espaço para guardar',
   'full.text':
     'O disco deste serviço está cheio. O que já estava na lista continua lá e pode ser visto; o que enviou agora ainda não foi guardado.',

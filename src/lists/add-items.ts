@@ -120,7 +120,7 @@ export function addingRules({ changes, remembered }: Store) {
       present.map(one => ({ ...one, asked: settled[one.index] as ItemContent }))
     const outcome = await changes.decide<NotAdded | AllAgain>(db, asked, list, async (tx, list) => {
       if (new Set(uids).size < uids.length) throw new CalledOff({ status: 'uidTwice' })
-      if (await listRows.hasUid(tx, list, uids)) throw new CalledOff({ status: 'uidTaken' })
+      if ((await listRows.holdersOf(tx, list, uids)).size > 0) throw new CalledOff({ status: 'uidTaken' })
       const replaced = [...(await listRows.some(tx, list, insteadOf)).values()]
       const gone = await listRows.removeAll(tx, list, replaced)
       const present: PresentItem[] = []

@@ -24,7 +24,7 @@ export interface ListContent {
 export interface Detail {
   items: ItemChange[]
   list?: { before: Partial<ListContent>; after: Partial<ListContent> }
-  /** A change of role; null means not on the list. The name is copied, as the account may be deleted. */
+  /** A change of role; null means not on the list. For the name @see historyStore.fillMemberNames */
   member?: { id: number; name: string; before: Role | null; after: Role | null }
   /** An undo has `undoes` for one version, `since` for everything after a version, and both for a run of ticks. */
   undoes?: number
@@ -99,6 +99,12 @@ export function readDetail({ kind, itemId, detail }: Kept): Detail {
   return { ...parsed, items: parsed.items.map(item => ({ ...item, id: item.id ?? itemId })) }
 }
 
+/** The detail of a change of role. Older releases expect a name, so it has an empty one. */
+export const memberChange = (id: number, before: Role | null, after: Role | null): Detail => ({
+  items: [],
+  member: { id, name: '', before, after }
+})
+
 /** Whether the item really changed. A change also lists items that were as requested already. */
 export const isTouched = ({ before, after }: ItemChange): boolean =>
   before === null ||
@@ -108,6 +114,16 @@ export const isTouched = ({ before, after }: ItemChange): boolean =>
 /** Turns changes round, so that doing them undoes the given ones. */
 export const reversed = (items: readonly ItemChange[]): ItemChange[] =>
   items.filter(isTouched).map(({ id, before, after }) => ({ id, before: after, after: before }))
+
+/** Sets `items` back to what they were before a change. */
+export function wind(items: Map<number, ItemContent>, changed: readonly ItemChange[]): void {
+  for (const { id, before, after } of changed) {
+    const now = items.get(id)
+    if (before === null) items.delete(id)
+    else if (after === null) items.set(id, before as ItemContent)
+    else if (now) items.set(id, { ...now, ...before })
+  }
+}
 
 /** What differs between two; undefined where nothing does. */
 export function differenceOf(

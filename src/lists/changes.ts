@@ -1,10 +1,12 @@
 import { and, eq } from 'drizzle-orm'
+import { historyLimitReached } from '../errors.ts'
 import { digest, newKey } from '../keys.ts'
 import type { Db, DbSession } from '../store/db-session.ts'
 import { CalledOff } from '../store/failures.ts'
 import { type ChangeKind, changes } from '../store/tables.ts'
 import { GUEST, type ListRef } from './access.ts'
 import { type Detail, type ItemContent, readDetail } from './change-detail.ts'
+import { HistoryLimitReached, historyLimit } from './history-limit.ts'
 import { listRows, type OpenList } from './rows.ts'
 
 export interface Asked {
@@ -41,10 +43,12 @@ export interface Decision {
   detail: Detail
   /** The additions as they were asked for, before any was merged into an existing item. */
   added?: readonly ItemContent[]
+  /** Neither counted nor refused by the daily limit of history: an undo of anything but an undo, or an inheritance. */
+  isExempt?: boolean
 }
 
 /** A change that was made to a list. `detail.pair` names the other list of a move. */
-export interface ListChange extends Made, Required<Decision> {
+export interface ListChange extends Made, Required<Omit<Decision, 'isExempt'>> {
   /** The account that made it. */
   actorId: number
 }
@@ -128,8 +132,10 @@ const findByKey = async (db: Db, accountId: number, key: string) => {
 export const isKeyUsed = async (db: Db, accountId: number, key: string): Promise<boolean> =>
   (await findByKey(db, accountId, storedKey(key))) !== undefined
 
-/** `changes`: every write on a list, numbered, once for each key. */
-export function changeStore() {
+/** `changes`: every write on a list, numbered, once for each key. @param historyLimitBytes how much an account may write in a day */
+export function changeStore(historyLimitBytes: number) {
+  const countUsage = historyLimit(historyLimitBytes)
+
   /** Runs `make` at most once for a key, however often the request or its transaction is repeated. */
   const once = async <R extends { status: string }>(
     db: DbSession,
@@ -153,6 +159,7 @@ export function changeStore() {
         if (!(error instanceof CalledOff) && !db.isDuplicate(error, 'change')) throw error
         const before = await findByKey(db, actorId, key)
         if (before === undefined) {
+          if (error instanceof HistoryLimitReached) throw historyLimitReached(error.retryAfterSeconds)
           if (error instanceof KeyUsed || !(error instanceof CalledOff)) throw error
           return error.outcome as Outcome<R>
         }
@@ -184,13 +191,14 @@ export function changeStore() {
     db: DbSession,
     tx: Db,
     { actorId, key, digest, at }: Asked,
-    { id: listId, version }: OpenList,
-    { kind, detail }: Decision
+    { id: listId, version, ownerId }: OpenList,
+    { kind, detail, isExempt }: Decision
   ): Promise<Made> => {
     const isEmpty = detail.items.length === 0 && Object.keys(detail).length === 1
     const itemId = detail.items.length === 1 ? (detail.items[0]?.id ?? null) : null
+    const text = isEmpty ? null : JSON.stringify(detail)
+    if (!isExempt) await countUsage(tx, { actorId, ownerId, kind, at, bytes: Buffer.byteLength(text ?? '') })
     try {
-      const text = isEmpty ? null : JSON.stringify(detail)
       await tx
         .insert(changes)
         .values({ listId, version, accountId: actorId, key, digest, kind, at, itemId, detail: text })

@@ -1,19 +1,20 @@
 import type { Store } from '../open-store.ts'
 import type { DbSession } from '../store/db-session.ts'
 import type { ListAccess } from './access.ts'
-import { differenceOf, isTouched } from './change-detail.ts'
-import type { Change, NamedChange } from './history-queries.ts'
+import { differenceOf, isTouched, wind } from './change-detail.ts'
+import type { Change, NamedChange, SearchLimits } from './history-queries.ts'
+import type { ItemRef } from './ids.ts'
 import { wholeOf } from './quantity.ts'
 import { contentsById, type Item } from './rows.ts'
-import { canUndo, otherThan, undoRules, wind } from './undoing.ts'
+import { canUndo, otherThan, undoRules } from './undoing.ts'
 
 export { UNDO_MS } from './undoing.ts'
 
 const PAGE_SIZE = 50
-/** How many changes are searched for the one that removed an item. */
-const MAX_SEARCHED = 1000
-/** For a program that missed more changes than these, the whole list is less to read. */
-const MAX_SINCE = 2000
+/** How far back the history is searched for what happened to an item. */
+const SEARCHED: SearchLimits = { maxRows: 1000, maxSize: 8 * 1024 * 1024 }
+/** For a program that missed more than this, the whole list is less to read. */
+const MAX_SINCE = { maxRows: 2000, maxSize: 8 * 1024 * 1024 } satisfies SearchLimits
 
 export interface HistoryEntry extends NamedChange {
   canUndo: boolean
@@ -40,54 +41,70 @@ interface Writers {
   others: Partial<Record<string, string>>
 }
 
+type Author = Pick<NamedChange, 'accountId' | 'who'>
+
 export type History = ReturnType<typeof historyRules>
 
 export function historyRules(store: Store) {
-  const { history, items } = store
+  const { history, items, members } = store
+
+  /** Yields the changes of a list before a version, the latest first, as far back as changes are searched. */
+  async function* search(
+    db: DbSession,
+    list: ListAccess,
+    from: { before: number; itemId?: number }
+  ): AsyncGenerator<NamedChange, void> {
+    const listId = await members.numberOf(db, list)
+    if (listId !== undefined) yield* history.back(db, listId, { after: 0, ...from, ...SEARCHED })
+  }
 
   return {
     ...undoRules(store),
 
-    /** What happened to a list, the latest first, a page at a time. */
+    /** What happened to a list, the latest first, a page at a time. A page of large changes has fewer than `limit`. */
     async page(
       db: DbSession,
       list: ListAccess,
       { before = Number.MAX_SAFE_INTEGER, limit = PAGE_SIZE }: { before?: number; limit?: number } = {}
     ): Promise<{ entries: HistoryEntry[]; older: number | undefined }> {
-      const read = await history.page(db, list, { before, limit: limit + 1 })
-      const shown = read.slice(0, limit)
+      const { rows, hasMore } = await history.page(db, list, { before, limit })
+      await history.fillMemberNames(
+        db,
+        rows.map(({ detail }) => detail)
+      )
       return {
-        entries: shown.map(change => ({ ...change, canUndo: canUndo(change, list.role) })),
-        older: read.length > limit ? shown.at(-1)?.version : undefined
+        entries: rows.map(change => ({ ...change, canUndo: canUndo(change, list.role) })),
+        older: hasMore ? rows.at(-1)?.version : undefined
       }
     },
 
     /** Finds the change that removed all of these items, if it can be undone. */
     async removalOf(db: DbSession, list: ListAccess, ids: readonly number[]): Promise<Removal | undefined> {
       const wanted = new Set(ids)
-      const latest = await history.page(db, list, { before: Number.MAX_SAFE_INTEGER, limit: MAX_SEARCHED })
-      const touchedBy = (change: Change) => change.detail.items.filter(item => wanted.has(item.id) && isTouched(item))
-      const change = latest.find(one => touchedBy(one).length > 0)
-      if (!change) return undefined
-      const gone = touchedBy(change).filter(({ after }) => after === null)
-      if (!canUndo(change, list.role) || gone.length < wanted.size) return undefined
-      const { version, detail } = change
-      const who = otherThan(list, change)
-      return { version, type: gone[0]?.before?.type ?? '', isMove: detail.pair !== undefined, who }
+      for await (const change of search(db, list, { before: Number.MAX_SAFE_INTEGER })) {
+        const touched = change.detail.items.filter(item => wanted.has(item.id) && isTouched(item))
+        if (touched.length === 0) continue
+        const gone = touched.filter(({ after }) => after === null)
+        if (!canUndo(change, list.role) || gone.length < wanted.size) return undefined
+        const { version, detail } = change
+        const who = otherThan(list, change)
+        return { version, type: gone[0]?.before?.type ?? '', isMove: detail.pair !== undefined, who }
+      }
+      return undefined
     },
 
     /** Finds who wrote an item, as far back as changes are searched. */
     async writersOf(db: DbSession, list: ListAccess, { id, version }: Item): Promise<Writers> {
-      const latest = await history.page(db, list, { before: version + 1, limit: MAX_SEARCHED, itemId: id })
       const others: Writers['others'] = {}
       const known = new Set<string>()
-      let added: NamedChange | undefined
-      let edited: NamedChange | undefined
-      for (const change of latest) {
+      let added: Author | undefined
+      let edited: Author | undefined
+      for await (const change of search(db, list, { before: version + 1, itemId: id })) {
         const item = change.detail.items.find(one => one.id === id)
         if (!item || item.after === null) continue
+        const author = { accountId: change.accountId, who: change.who }
         // The earliest addition counts: restoring a deleted item does not make somebody its author.
-        if (item.before === null) added = change
+        if (item.before === null) added = author
         else {
           const fields = Object.keys(differenceOf(item.before, item.after)?.after ?? {})
           for (const field of fields.filter(name => !known.has(name))) {
@@ -95,7 +112,7 @@ export function historyRules(store: Store) {
             const who = otherThan(list, change)
             if (who !== undefined) others[field] = who
           }
-          if (fields.some(name => name !== 'doneAt')) edited ??= change
+          if (fields.some(name => name !== 'doneAt')) edited ??= author
         }
       }
       const isOther = edited?.accountId !== added?.accountId
@@ -179,26 +196,25 @@ export function historyRules(store: Store) {
       const { version, id } = changed.list
       const count = version - since
       if (count === 0) return { version, full: false, items: [], removed: [] }
-      const range = { after: since, before: version + 1, limit: MAX_SINCE }
-      const made = count > 0 && count <= MAX_SINCE ? await history.between(db, id, range) : []
-      // A missing change was pruned, or lost in a restore.
-      if (made.length < count || count < 0) {
+      /** The ids that items had in the API before these changes, or between them. An id may have passed to another item. */
+      const former = new Map<ItemRef, { id: number; uid: string | null }>()
+      let read = 0
+      if (count > 0 && count <= MAX_SINCE.maxRows) {
+        for await (const { detail } of history.back(db, id, { after: since, before: version + 1, ...MAX_SINCE })) {
+          read += 1
+          for (const { id, before, after } of detail.items) {
+            if (before && (after === null || 'uid' in before))
+              former.set(before.uid ?? id, { id, uid: before.uid ?? null })
+          }
+        }
+      }
+      // A missing change was pruned, lost in a restore, or too far back.
+      if (read < count || count < 0) {
         const all = await items.onList(db, list)
         return all && { version: all.list.version, full: true, items: all.items, removed: [] }
       }
-      const present = new Set(changed.items.map(item => item.id))
-      const gone = new Map<number, string | null>()
-      for (const { detail } of made) {
-        for (const item of detail.items) {
-          if (!present.has(item.id) && isTouched(item)) gone.set(item.id, item.before?.uid ?? gone.get(item.id) ?? null)
-        }
-      }
-      return {
-        version,
-        full: false,
-        items: changed.items,
-        removed: [...gone].map(([item, uid]) => ({ id: item, uid }))
-      }
+      for (const item of changed.items) former.delete(item.uid ?? item.id)
+      return { version, full: false, items: changed.items, removed: [...former.values()] }
     }
   }
 }

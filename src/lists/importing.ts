@@ -1,12 +1,12 @@
 import { digest } from '../keys.ts'
 import type { Store } from '../open-store.ts'
 import type { DbSession } from '../store/db-session.ts'
-import { CalledOff } from '../store/failures.ts'
 import { ownList } from './access.ts'
 import type { ItemContent } from './change-detail.ts'
 import { askedBy, type Done, type Made, type Refused, resultOf } from './changes.ts'
 import type { FileList } from './formats/lists-in-file.ts'
-import { type Lists, MAX_LISTS } from './lists.ts'
+import { checkRoomForLists, type NoRoomForLists } from './list-limits.ts'
+import type { Lists } from './lists.ts'
 import { listRows } from './rows.ts'
 
 export type Importing = ReturnType<typeof importRules>
@@ -25,11 +25,10 @@ export function importRules(store: Store, { remove }: Pick<Lists, 'remove'>) {
       accountId: number,
       given: readonly FileList[],
       key?: string
-    ): Promise<Done<{ lists: number[] }> | Refused | { status: 'tooManyLists' }> {
+    ): Promise<Done<{ lists: number[] }> | Refused | NoRoomForLists> {
       const asked = askedBy(accountId, key, 'import', JSON.stringify(given))
-      const outcome = await changes.compose<{ status: 'tooManyLists' }>(db, asked, async (tx, write) => {
-        if ((await lists.count(tx, accountId)) + given.length > MAX_LISTS)
-          throw new CalledOff({ status: 'tooManyLists' })
+      const outcome = await changes.compose<NoRoomForLists>(db, asked, async (tx, write) => {
+        await checkRoomForLists(tx, accountId, given.length, asked.at)
         const numbers: number[] = []
         const all: ItemContent[] = []
         let made: Made | undefined
@@ -72,7 +71,7 @@ export function importRules(store: Store, { remove }: Pick<Lists, 'remove'>) {
     ): Promise<number[] | undefined> {
       // A repeated request finds the list removed already.
       if (!(await lists.findAny(db, accountId, listId))) return undefined
-      const [change] = await history.between(db, listId, { after: version - 1, before: version + 1, limit: 1 })
+      const change = await history.find(db, listId, version)
       const numbers = change?.detail.imported
       for (const id of numbers ?? []) await remove(db, ownList(accountId, id), digest(key, id))
       return numbers

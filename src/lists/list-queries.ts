@@ -1,4 +1,18 @@
-import { and, asc, count, desc, eq, getTableColumns, gte, inArray, isNotNull, isNull, type SQL, sql } from 'drizzle-orm'
+import {
+  and,
+  asc,
+  count,
+  desc,
+  eq,
+  getTableColumns,
+  gte,
+  inArray,
+  isNotNull,
+  isNull,
+  or,
+  type SQL,
+  sql
+} from 'drizzle-orm'
 import { type Db, padded } from '../store/db.ts'
 import { accounts, items, lists, type MemberRole, members } from '../store/tables.ts'
 import { isList, type ListRef, placeOfItems } from './access.ts'
@@ -12,6 +26,9 @@ export interface CountedList extends ListRow {
 
 const isRemoved = (accountId: number, id: number) =>
   and(eq(lists.id, id), eq(lists.ownerId, accountId), isNotNull(lists.removedAt))
+
+const lockAccount = (tx: Db, accountId: number) =>
+  tx.forUpdate(tx.select({ id: accounts.id }).from(accounts).where(eq(accounts.id, accountId)))
 
 /** Queries of `lists`. rows.ts has those that change an open list. */
 export const listStore = {
@@ -76,20 +93,32 @@ export const listStore = {
   },
 
   /** Those that were removed since, the latest first. */
-  removedSince: async (db: Db, accountId: number, since: number): Promise<ListRow[]> =>
+  removedSince: async (db: Db, accountId: number, since: number, limit: number): Promise<ListRow[]> =>
     db
       .select()
       .from(lists)
       .where(and(eq(lists.ownerId, accountId), gte(lists.removedAt, since)))
-      .orderBy(desc(lists.removedAt)),
+      .orderBy(desc(lists.removedAt))
+      .limit(limit),
 
-  /** Counts an account's lists, and locks the account so that the count holds until the transaction ends. */
-  async count(tx: Db, accountId: number): Promise<number> {
-    await tx.forUpdate(tx.select({ id: accounts.id }).from(accounts).where(eq(accounts.id, accountId)))
+  /** Counts an account's lists and those it deleted since a moment. Locks the account, so that the counts hold until the commit. */
+  async count(tx: Db, accountId: number, deletedSince: number): Promise<{ present: number; deleted: number }> {
+    await lockAccount(tx, accountId)
+    const [{ all, deleted } = { all: 0, deleted: 0 }] = await tx
+      .select({ all: count(), deleted: count(lists.removedAt) })
+      .from(lists)
+      .where(and(eq(lists.ownerId, accountId), or(isNull(lists.removedAt), gte(lists.removedAt, deletedSince))))
+    return { present: all - deleted, deleted }
+  },
+
+  /** Counts the lists of others that an account is on, and locks the account. */
+  async countJoined(tx: Db, accountId: number): Promise<number> {
+    await lockAccount(tx, accountId)
     const [found] = await tx
       .select({ n: count() })
-      .from(lists)
-      .where(and(eq(lists.ownerId, accountId), isNull(lists.removedAt)))
+      .from(members)
+      .innerJoin(lists, and(eq(lists.id, members.listId), isNull(lists.removedAt)))
+      .where(eq(members.accountId, accountId))
     return found?.n ?? 0
   },
 

@@ -7,11 +7,9 @@ import { type ListContent, reversed } from './change-detail.ts'
 import { askedBy, type Done, isStale, type Refused, resultOf, type Seen, versionsOf } from './changes.ts'
 import { UNDO_MS } from './history.ts'
 import { type ListInfo, listInfo } from './items.ts'
+import { checkRoomForLists, MAX_WITH_DELETED, type NoRoomForLists } from './list-limits.ts'
 import type { CountedList } from './list-queries.ts'
 import { firstBefore, listContentOf, listRows, type OpenList } from './rows.ts'
-
-/** Lists an account may have, those that were put away included. */
-export const MAX_LISTS = 200
 
 export type Lists = ReturnType<typeof listRules>
 
@@ -134,10 +132,10 @@ export function listRules({ lists, changes, history, members }: Store) {
       accountId: number,
       { name, isTemplate = false }: { name: string; isTemplate?: boolean },
       key?: string
-    ): Promise<Change | { status: 'tooManyLists' }> {
+    ): Promise<Change | NoRoomForLists> {
       const asked = askedBy(accountId, key, 'make', name, String(isTemplate))
-      const outcome = await changes.compose<{ status: 'tooManyLists' }>(db, asked, async (tx, write) => {
-        if ((await lists.count(tx, accountId)) >= MAX_LISTS) throw new CalledOff({ status: 'tooManyLists' })
+      const outcome = await changes.compose<NoRoomForLists>(db, asked, async (tx, write) => {
+        await checkRoomForLists(tx, accountId, 1, asked.at)
         const list = await lists.add(tx, {
           ownerId: accountId,
           name,
@@ -179,42 +177,36 @@ export function listRules({ lists, changes, history, members }: Store) {
       return resultOf(outcome)
     },
 
-    /** Brings a removed list back, with all that was on it. */
+    /** Brings a removed list back, with all that was on it. This is an undo, so no limit refuses it. */
     async restore(
       db: DbSession,
       { ownerId: accountId, actorId, id }: ListAccess,
       key?: string
-    ): Promise<Change | { status: 'tooManyLists' | 'tooOld' }> {
+    ): Promise<Change | { status: 'tooOld' }> {
       const asked = askedBy(actorId, key, 'restore', id)
-      const outcome = await changes.compose<{ status: 'tooManyLists' | 'tooOld' | 'noList' }>(
-        db,
-        asked,
-        async (tx, write) => {
-          const count = await lists.count(tx, accountId)
-          const list = id === 'first' ? undefined : await lists.openRemoved(tx, accountId, id)
-          if (!list?.removedAt) throw new CalledOff({ status: 'noList' })
-          const { removedAt, version } = list
-          if (removedAt < asked.at - UNDO_MS) throw new CalledOff({ status: 'tooOld' })
-          if (count >= MAX_LISTS) throw new CalledOff({ status: 'tooManyLists' })
-          // A removed list cannot be changed, so its latest change is its removal.
-          const [drop] = await history.between(tx, list.id, { after: 0, before: version, limit: 1 })
-          // MariaDB does not show this transaction a removal that came after its first read. It was not removed then.
-          if (drop?.detail.list?.after.removedAt !== removedAt) throw new CalledOff({ status: 'noList' })
-          const back = reversed(drop.detail.items)
-          await listRows.putBack(tx, list, back)
-          await listRows.setList(tx, list, { removedAt: null })
-          return write(list, {
-            kind: 'restore',
-            detail: { items: back, list: { before: { removedAt }, after: { removedAt: null } } }
-          })
-        }
-      )
+      const outcome = await changes.compose<{ status: 'tooOld' | 'noList' }>(db, asked, async (tx, write) => {
+        const list = id === 'first' ? undefined : await lists.openRemoved(tx, accountId, id)
+        if (!list?.removedAt) throw new CalledOff({ status: 'noList' })
+        const { removedAt, version } = list
+        if (removedAt < asked.at - UNDO_MS) throw new CalledOff({ status: 'tooOld' })
+        // A removed list cannot be changed, so its latest change is its removal.
+        const { value: drop } = await history.back(tx, list.id, { after: 0, before: version, maxRows: 1 }).next()
+        if (drop?.detail.list?.after.removedAt !== removedAt) throw new CalledOff({ status: 'noList' })
+        const back = await listRows.withUniqueUids(tx, list, reversed(drop.detail.items))
+        await listRows.putBack(tx, list, back)
+        await listRows.setList(tx, list, { removedAt: null })
+        return write(list, {
+          kind: 'restore',
+          isExempt: true,
+          detail: { items: back, list: { before: { removedAt }, after: { removedAt: null } } }
+        })
+      })
       return resultOf(outcome)
     },
 
     /** Lists that can be restored, the latest first. */
     recentlyRemoved: async (db: DbSession, accountId: number): Promise<ListInfo[]> =>
-      (await lists.removedSince(db, accountId, Date.now() - UNDO_MS)).map(list =>
+      (await lists.removedSince(db, accountId, Date.now() - UNDO_MS, MAX_WITH_DELETED)).map(list =>
         listInfo(list, { actorId: accountId })
       )
   }

@@ -1,18 +1,4 @@
-import {
-  and,
-  asc,
-  count,
-  desc,
-  eq,
-  getTableColumns,
-  gt,
-  inArray,
-  isNotNull,
-  isNull,
-  or,
-  type Placeholder,
-  sql
-} from 'drizzle-orm'
+import { and, asc, count, desc, eq, getTableColumns, inArray, isNull, type Placeholder, sql } from 'drizzle-orm'
 import { builtOnce, type Db, padded } from '../store/db.ts'
 import { accounts, invitations, lists, type MemberRole, members, type Role } from '../store/tables.ts'
 import { isFirst, isList, isOpenLink, type ListAccess, type ListId, type ListRef, ownList } from './access.ts'
@@ -152,13 +138,6 @@ export const memberStore = {
     await db.insert(invitations).values(row)
   },
 
-  /** Gives an invitation another link, as nobody may have seen the one before; false where it was used. */
-  replaceUnused: async (db: Db, { id, listId, hash }: InvitationRow, madeSince: number): Promise<boolean> => {
-    const isFresh = and(isNull(invitations.usedAt), gt(invitations.createdAt, madeSince), isNull(invitations.revokedAt))
-    const isIt = and(eq(invitations.id, id), eq(invitations.listId, listId), isFresh)
-    return (await db.update(invitations).set({ hash }).where(isIt)).affectedRows > 0
-  },
-
   /** @param isGuest 1: a guest's link, which invites nobody; 0: an invitation, which shows nothing */
   async findInvitation(db: Db, hash: string, isGuest: 0 | 1): Promise<FoundInvitation | undefined> {
     const [found] = await db
@@ -185,16 +164,12 @@ export const memberStore = {
         .where(and(eq(invitations.id, id), isOpenLink(now)))
     ).affectedRows > 0,
 
-  /**
-   * Revokes guest links, and reusable links that were used: a member who loses a role may know one, and could get it back by it.
-   * @param role revokes only the links that give this role
-   */
-  revokeShared: async (tx: Db, listId: number, now: number, role?: MemberRole): Promise<void> => {
-    const isKnown = or(eq(invitations.isGuest, 1), and(eq(invitations.isReusable, 1), isNotNull(invitations.usedAt)))
+  /** Revokes all open links of a list. @param role revokes only the links that give this role */
+  revokeAll: async (tx: Db, listId: number, now: number, role?: MemberRole): Promise<void> => {
     await tx
       .update(invitations)
       .set({ revokedAt: now })
-      .where(and(eq(invitations.listId, listId), isKnown, isOpenLink(now), role && eq(invitations.role, role)))
+      .where(and(eq(invitations.listId, listId), isOpenLink(now), role && eq(invitations.role, role)))
   },
 
   /** Revokes a link. Returns whether it belonged to this list and was still open. */

@@ -1,5 +1,5 @@
 import { and, asc, count, eq, inArray, type SQL, sql } from 'drizzle-orm'
-import { type Db, padded } from '../store/db.ts'
+import { chunks, type Db, padded } from '../store/db.ts'
 import { CalledOff } from '../store/failures.ts'
 import { itemContent, items, lists } from '../store/tables.ts'
 import { isFirst, isList, type ListRef, mayWrite } from './access.ts'
@@ -99,10 +99,12 @@ const stored = ({ version }: OpenList, content: ItemContent) => ({
 })
 
 async function insertAll(tx: Db, rows: (typeof items.$inferInsert)[]): Promise<void> {
-  for (let at = 0; at < rows.length; at += ROWS_AT_ONCE) {
-    await tx.insert(items).values(rows.slice(at, at + ROWS_AT_ONCE))
-  }
+  for (const part of chunks(rows, ROWS_AT_ONCE)) await tx.insert(items).values(part)
 }
+
+/** Conditions that together select these items of a list, one for each statement. */
+const areOn = (list: OpenList, ids: readonly number[]): (SQL | undefined)[] =>
+  chunks(ids).map(part => and(inArray(items.id, padded(part)), isOn(list)))
 
 /** What a change does to the rows of a list and its items, in its transaction. */
 export const listRows = {
@@ -137,10 +139,13 @@ export const listRows = {
     return opened
   },
 
-  /** A list's number. A first list that was never written to gets one now. @throws CalledOff where there is no such list */
+  /**
+   * Locks a list without changing it, and returns its id. A first list that was never written to gets one now.
+   * @throws CalledOff where there is no such list
+   */
   async ensure(tx: Db, ref: ListRef, at: number): Promise<number> {
     for (let tries = 0; tries <= MAKE_FIRST_TRIES; tries++) {
-      const [found] = await tx.select({ id: lists.id }).from(lists).where(isList(ref))
+      const [found] = await tx.forUpdate(tx.select({ id: lists.id }).from(lists).where(isList(ref)))
       if (found) return found.id
       if (!isFirst(ref.id)) break
       await makeFirst(tx, ref.ownerId, at)
@@ -150,18 +155,24 @@ export const listRows = {
 
   /**
    * Gives the list and its items to another account. A first list becomes an ordinary one, and its former owner starts a new first
-   * list.
+   * list. Its versions go on after a gap, so that a client that follows `first` takes none of them for the old list's.
    */
-  async giveTo(tx: Db, list: OpenList, ownerId: number): Promise<void> {
+  async giveTo(tx: Db, list: OpenList, ownerId: number, at: number): Promise<void> {
     await tx.update(items).set({ accountId: ownerId, listId: list.id }).where(isOn(list))
     await tx.update(lists).set({ ownerId, firstOf: null }).where(eq(lists.id, list.id))
+    if (list.firstOf === null) return
+    const { id: _, ...first } = firstBefore(list.ownerId)
+    await tx.insert(lists).values({ ...first, version: list.version + 1, createdAt: at })
   },
 
   all: (tx: Db, list: OpenList): Promise<Item[]> => read(tx, list),
 
   async some(tx: Db, list: OpenList, ids: readonly number[]): Promise<Map<number, Item>> {
-    const found = ids.length === 0 ? [] : await read(tx, list, inArray(items.id, padded(ids)))
-    return new Map(found.map(item => [item.id, item]))
+    const found = new Map<number, Item>()
+    for (const part of chunks(ids)) {
+      for (const item of await read(tx, list, inArray(items.id, padded(part)))) found.set(item.id, item)
+    }
+    return found
   },
 
   async count(tx: Db, list: OpenList): Promise<number> {
@@ -178,11 +189,33 @@ export const listRows = {
     return found
   },
 
-  /** Whether an item on any of the owner's lists has one of these uids. */
-  async hasUid(tx: Db, { ownerId }: OpenList, uids: readonly string[]): Promise<boolean> {
-    if (uids.length === 0) return false
-    const isNamed = and(eq(items.accountId, ownerId), inArray(items.uid, padded(uids)))
-    return (await tx.select({ id: items.id }).from(items).where(isNamed)).length > 0
+  /** Maps those of these uids that are in use on the list to the ids of their items. A uid is unique within its list only. */
+  async holdersOf(tx: Db, list: OpenList, uids: readonly string[]): Promise<Map<string, number>> {
+    const holders = new Map<string, number>()
+    for (const part of chunks(uids)) {
+      const isNamed = and(isOn(list), inArray(items.uid, padded(part)))
+      const found = await tx.forUpdate(tx.select({ id: items.id, uid: items.uid }).from(items).where(isNamed))
+      for (const { id, uid } of found) holders.set(uid as string, id)
+    }
+    return holders
+  },
+
+  /** Returns these changes without the uids that would be on the list twice afterwards. Such an item goes by its id. */
+  async withUniqueUids(tx: Db, list: OpenList, wanted: readonly ItemChange[]): Promise<ItemChange[]> {
+    const holders = await listRows.holdersOf(
+      tx,
+      list,
+      wanted.flatMap(({ after }) => after?.uid ?? [])
+    )
+    const releasing = new Set(wanted.filter(({ after }) => after === null || 'uid' in after).map(({ id }) => id))
+    const taken = new Set([...holders].filter(([, id]) => !releasing.has(id)).map(([uid]) => uid))
+    return wanted.map(change => {
+      const uid = change.after?.uid
+      if (!uid) return change
+      if (taken.has(uid)) return { ...change, after: { ...change.after, uid: null } }
+      taken.add(uid)
+      return change
+    })
   },
 
   /**
@@ -202,10 +235,14 @@ export const listRows = {
 
   /** Adds removed items again, under their old ids. Skips those that are on some list by now, and returns whether none was. */
   async putBack(tx: Db, list: OpenList, back: readonly Pick<ItemChange, 'id' | 'after'>[]): Promise<boolean> {
-    if (back.length === 0) return true
-    const ids = padded(back.map(({ id }) => id))
-    const found = await tx.select({ id: items.id }).from(items).where(inArray(items.id, ids))
-    const taken = new Set(found.map(({ id }) => id))
+    const taken = new Set<number>()
+    for (const ids of chunks(back.map(({ id }) => id))) {
+      for (const { id } of await tx
+        .select({ id: items.id })
+        .from(items)
+        .where(inArray(items.id, padded(ids))))
+        taken.add(id)
+    }
     const rows = back
       .filter(({ id }) => !taken.has(id))
       .map(({ id, after }) => ({ ...stored(list, after as ItemContent), ...placeOf(list), id }))
@@ -221,12 +258,7 @@ export const listRows = {
   },
 
   async tick(tx: Db, list: OpenList, ids: readonly number[], doneAt: number | null): Promise<void> {
-    if (ids.length === 0) return
-    const ticked = { doneAt, version: list.version }
-    await tx
-      .update(items)
-      .set(ticked)
-      .where(and(inArray(items.id, padded(ids)), isOn(list)))
+    for (const isOne of areOn(list, ids)) await tx.update(items).set({ doneAt, version: list.version }).where(isOne)
   },
 
   /** Ticks `done` and unticks `open`. Returns an entry for each item found, changed or not. */
@@ -256,16 +288,35 @@ export const listRows = {
   },
 
   async remove(tx: Db, list: OpenList, ids: readonly number[]): Promise<void> {
-    if (ids.length > 0) await tx.delete(items).where(and(inArray(items.id, padded(ids)), isOn(list)))
+    for (const isOne of areOn(list, ids)) await tx.delete(items).where(isOne)
   },
 
-  async move(tx: Db, from: OpenList, to: OpenList, ids: readonly number[]): Promise<void> {
-    if (ids.length === 0) return
-    const moved = { ...placeOf(to), version: to.version }
-    await tx
-      .update(items)
-      .set(moved)
-      .where(and(inArray(items.id, padded(ids)), isOn(from)))
+  /** Moves items to another list. Returns the entries that record their arrival, under the uids that `uidOf` asks for if they are free. */
+  async move(
+    tx: Db,
+    from: OpenList,
+    to: OpenList,
+    moved: readonly Item[],
+    uidOf: (item: Item) => string | null = ({ uid }) => uid
+  ): Promise<ItemChange[]> {
+    const wanted = moved.map(item => ({ id: item.id, before: null, after: { ...contentOf(item), uid: uidOf(item) } }))
+    const arrived = await listRows.withUniqueUids(tx, to, wanted)
+    const place = { ...placeOf(to), version: to.version }
+    const idsByUid = new Map<string | null | undefined, number[]>()
+    for (const [index, { id, after }] of arrived.entries()) {
+      // Undefined leaves the column as it is.
+      const uid = after?.uid === moved[index]?.uid ? undefined : after?.uid
+      if (!idsByUid.has(uid)) idsByUid.set(uid, [])
+      idsByUid.get(uid)?.push(id)
+    }
+    for (const [uid, ids] of idsByUid) {
+      for (const isOne of areOn(from, ids))
+        await tx
+          .update(items)
+          .set({ ...place, uid })
+          .where(isOne)
+    }
+    return arrived
   },
 
   /** What is undefined stays as it is. */

@@ -3,21 +3,23 @@ import type { Db, DbSession } from '../store/db-session.ts'
 import { CalledOff } from '../store/failures.ts'
 import type { ListAccess, ListId } from './access.ts'
 import { type Additions, addAll, additionsIn, makeRoom } from './add-items.ts'
-import { type ItemContent, missingOf, reversed } from './change-detail.ts'
+import { type ItemContent, missingOf } from './change-detail.ts'
 import { type Asked, askedBy, type Done, type Refused, resultOf } from './changes.ts'
 import type { ItemRef } from './ids.ts'
 import { type NoneThere, type Nothing, onceEach, type Strict } from './many-items.ts'
-import { handOnPictures } from './pictures/queries.ts'
+import { handOnPictures, type NoRoomForPictures, picturesOf } from './pictures/quota.ts'
 import { contentOf, type Item, listRows, type OpenList, withPlace } from './rows.ts'
 
-interface NotCopied {
-  status: 'full' | 'sameList' | 'outOfBounds'
-}
+type NotCopied = { status: 'full' | 'sameList' | 'outOfBounds' } | NoRoomForPictures
+type NotMoved = { status: 'full' | 'sameList' | 'uidTaken' } | NoRoomForPictures | NoneThere
 
 /** Rules that move or copy items between lists that an account may use. */
 export function transferRules({ items, changes, members }: Store) {
   return {
-    /** Moves items to another list that the actor may write on. With `strict`: all of them or none. */
+    /**
+     * Moves items to another list that the actor may write on. An item whose uid is in use there loses it. With `strict` that is
+     * refused, and all of the items are moved or none.
+     */
     async move<R extends ItemRef>(
       db: DbSession,
       list: ListAccess,
@@ -25,34 +27,27 @@ export function transferRules({ items, changes, members }: Store) {
       to: ListId,
       key?: string,
       { strict = false }: Strict = {}
-    ): Promise<
-      | Done<{ missing: R[]; to: { listId: number; version: number } | undefined }>
-      | Refused
-      | NoneThere
-      | { status: 'full' | 'sameList' }
-    > {
+    ): Promise<Done<{ missing: R[]; to: { listId: number; version: number } | undefined }> | Refused | NotMoved> {
       const asked = askedBy(list.actorId, key, 'move', list.id, to, refs.join())
       const there = await members.accessTo(db, list.actorId, to)
-      const outcome = await changes.compose<NoneThere | { status: 'full' | 'sameList' }>(
-        db,
-        asked,
-        async (tx, write) => {
-          const [from, target] = (await listRows.open(tx, [list, there], asked.at)) as [OpenList, OpenList]
-          if (from.id === target.id) throw new CalledOff({ status: 'sameList' })
-          const found = await chosen(tx, from, refs, strict)
-          const ids = found.map(({ id }) => id)
-          await makeRoom(tx, target, ids.length)
-          await handOnPictures(tx, found, { from: from.ownerId, to: target.ownerId })
-          await listRows.move(tx, from, target, ids)
-          const came = found.map(item => ({ id: item.id, before: null, after: contentOf(item) }))
-          const pair = { listId: from.id, version: from.version }
-          const made = await write(target, { kind: 'move', detail: { items: came, pair } }, 'pair')
-          return write(from, {
-            kind: 'move',
-            detail: { items: reversed(came), pair: { listId: made.listId, version: made.version } }
-          })
+      const outcome = await changes.compose<NotMoved>(db, asked, async (tx, write) => {
+        const [from, target] = (await listRows.open(tx, [list, there], asked.at)) as [OpenList, OpenList]
+        if (from.id === target.id) throw new CalledOff({ status: 'sameList' })
+        const found = await chosen(tx, from, refs, strict)
+        await makeRoom(tx, target, found.length)
+        await handOnPictures(tx, picturesOf(found), from.ownerId, { ownerId: target.ownerId, ...asked })
+        const came = await listRows.move(tx, from, target, found)
+        if (strict && came.some(({ after }, index) => after?.uid !== found[index]?.uid)) {
+          throw new CalledOff<NotMoved>({ status: 'uidTaken' })
         }
-      )
+        const left = found.map(item => ({ id: item.id, before: contentOf(item), after: null }))
+        const pair = { listId: from.id, version: from.version }
+        const made = await write(target, { kind: 'move', detail: { items: came, pair } }, 'pair')
+        return write(from, {
+          kind: 'move',
+          detail: { items: left, pair: { listId: made.listId, version: made.version } }
+        })
+      })
       return resultOf(outcome, ({ detail }) => ({ missing: missingOf(refs, detail), to: detail.pair }))
     },
 
@@ -110,9 +105,11 @@ export function transferRules({ items, changes, members }: Store) {
       if (list.id === from.id) throw new CalledOff<NotCopied>({ status: 'sameList' })
       const found = await read(tx, withPlace(from))
       if (found.length === 0 && !strict) throw new CalledOff<Nothing>({ status: 'nothing' })
-      await handOnPictures(tx, found, { from: from.ownerId, to: list.ownerId })
       const contents = found.map(item => ({ ...contentOf(item), uid: null, doneAt: null }))
       const became = await addAll(tx, list, contents, merge)
+      // After merging, which may leave some pictures behind.
+      const pictures = picturesOf(became.items.map(({ after }) => after))
+      await handOnPictures(tx, pictures, from.ownerId, { ownerId: list.ownerId, ...asked })
       const added = became.items.flatMap(({ before, after }) =>
         before === null && after ? [after as ItemContent] : []
       )

@@ -2,18 +2,20 @@ import type { Store } from '../open-store.ts'
 import type { Db, DbSession } from '../store/db-session.ts'
 import { CalledOff } from '../store/failures.ts'
 import type { ChangeKind } from '../store/tables.ts'
-import type { ListAccess, Role } from './access.ts'
+import { type ListAccess, type Role, suffices } from './access.ts'
 import {
+  type Detail,
   differenceOf,
   type ItemChange,
-  type ItemContent,
   isTouched,
   type ListContent,
-  reversed
+  reversed,
+  wind
 } from './change-detail.ts'
 import { askedBy, type Done, type Refused, resultOf } from './changes.ts'
 import type { Change, NamedChange } from './history-queries.ts'
-import { contentOf, contentsById, listContentOf, listRows, type OpenList } from './rows.ts'
+import { contentsById, listContentOf, listRows, type OpenList } from './rows.ts'
+import { applyChanges, moveBack } from './undo-items.ts'
 
 /** How long a change can be taken back. */
 export const UNDO_MS = 30 * 24 * 60 * 60_000
@@ -35,6 +37,8 @@ export const otherThan = ({ actorId }: ListAccess, { accountId, who }: NamedChan
 /** The most ticks undone together; no page of the history shows more. */
 export const MAX_TICKS = 100
 
+type Pair = NonNullable<Detail['pair']>
+
 const no = (status: NotUndone['status']) => new CalledOff<NotUndone>({ status })
 
 /** These changes of the list itself can be undone although they touch no item. */
@@ -52,12 +56,6 @@ const isUndoable = ({ detail, kind }: Change, role: Role): boolean =>
 export const canUndo = (change: Change, role: Role): boolean =>
   change.undoneBy === null && change.at >= Date.now() - UNDO_MS && isUndoable(change, role)
 
-/** Whether the fields that a change set still have its values. Of a tick the moment does not count, as clocks differ. */
-const isStill = (item: ItemContent, after: Partial<ItemContent>): boolean =>
-  Object.entries(after).every(([name, value]) =>
-    name === 'doneAt' ? (item.doneAt === null) === (value === null) : item[name as keyof ItemContent] === value
-  )
-
 /** What an undo keeps of the change that it takes back. */
 const asUndone = ({ version, detail }: Change) => ({
   undoes: version,
@@ -65,24 +63,19 @@ const asUndone = ({ version, detail }: Change) => ({
 })
 
 /** Rules that undo changes of a list. */
-export function undoRules({ accounts, changes, history, members }: Store) {
-  /** Makes these changes to a list. @throws CalledOff when an item is no longer as its change says it was */
-  const apply = async (tx: Db, list: OpenList, wanted: readonly ItemChange[]): Promise<void> => {
-    const expected = wanted.flatMap(({ id, before }) => (before ? id : []))
-    const found = await listRows.some(tx, list, expected)
-    const removed: number[] = []
-    for (const { id, before, after } of wanted) {
-      const item = found.get(id)
-      if (before && !(item && isStill(item, before))) throw no('overtaken')
-      if (item !== undefined && after === null) removed.push(id)
-    }
-    await listRows.remove(tx, list, removed)
-    for (const { id, after } of wanted) {
-      const item = found.get(id)
-      if (item && after) await listRows.set(tx, list, id, { ...contentOf(item), ...after })
-    }
-    const missing = wanted.filter(({ before }) => before === null)
-    if (!(await listRows.putBack(tx, list, missing))) throw no('overtaken')
+export function undoRules({ accounts, changes, history, items, members }: Store) {
+  /** The other list of a move, if it still exists and the account may write on it. An undo never reads or changes any other. */
+  const findWritable = async (db: Db, accountId: number, listId: number): Promise<ListAccess | undefined> => {
+    const access = await members.accessTo(db, accountId, listId)
+    return suffices(access.role, 'writer') && (await items.list(db, access)) ? access : undefined
+  }
+
+  /** The other list of a move that is to be undone on both. Its half must not have been undone alone, by somebody else. */
+  const findPartner = async (db: Db, accountId: number, pair: Pair): Promise<ListAccess | undefined> => {
+    const access = await findWritable(db, accountId, pair.listId)
+    const undoneBy = access && (await history.find(db, pair.listId, pair.version))?.undoneBy
+    const undo = undoneBy ? await history.find(db, pair.listId, undoneBy) : undefined
+    return undo?.detail.undoes === pair.version && !undo.detail.pair ? undefined : access
   }
 
   /** Undoes what a change did to the list itself, such as to its name. */
@@ -113,58 +106,63 @@ export function undoRules({ accounts, changes, history, members }: Store) {
     if (at < now - UNDO_MS) throw no('tooOld')
   }
 
-  const takeBack = async (tx: Db, list: OpenList, version: number, role: Role, at: number): Promise<Change> => {
-    const [change] = await history.between(tx, list.id, { after: version - 1, before: version + 1, limit: 1 })
-    if (!change || change.version >= list.version || !isUndoable(change, role)) throw no('notThere')
+  const takeBack = async (tx: Db, list: OpenList, change: Change, at: number): Promise<void> => {
     check(change, at)
     await mark(tx, list, change)
-    return change
+  }
+
+  /** What an undo needs to know of a change before its transaction, without the items, which may be many. */
+  const summarize = async (db: Db, list: ListAccess, version: number) => {
+    const [change] = (await history.page(db, list, { before: version + 1, limit: 1 })).rows
+    if (change?.version !== version) return undefined
+    return { kind: change.kind, pair: change.detail.pair, who: otherThan(list, change) }
   }
 
   return {
-    /** Undoes one change. That is a change, too, and can be undone. */
-    async undo(db: DbSession, list: ListAccess, version: number, key?: string): Promise<UndoOutcome> {
-      const asked = askedBy(list.actorId, key, 'undo', list.id, version)
-      const { role } = list
-      // Undoing a move needs both lists, and only the change knows the other one.
-      const [before] = await history.page(db, list, { before: version + 1, limit: 1 })
-      const asWas = before?.version === version ? before : undefined
-      const pair = asWas?.detail.pair
-      const refs = [list, ...(pair ? [await members.accessTo(db, list.actorId, pair.listId)] : [])]
+    /**
+     * Undoes one change. That is a change, too, and can be undone. A move is undone on both lists if the actor may write on both.
+     * Otherwise this list alone becomes as it was: the items that left it are created again from its own history.
+     */
+    async undo(db: DbSession, where: ListAccess, version: number, key?: string): Promise<UndoOutcome> {
+      const asked = askedBy(where.actorId, key, 'undo', where.id, version)
+      // Both lists of a move are locked together, and only the change knows the other one.
+      const known = await summarize(db, where, version)
+      const otherRef = known?.pair && (await findPartner(db, where.actorId, known.pair))
       const outcome = await changes.compose<NotUndone>(db, asked, async (tx, write) => {
+        const refs = otherRef ? [where, otherRef] : [where]
         const [list, other] = (await listRows.open(tx, refs, asked.at)) as [OpenList, OpenList | undefined]
-        const change = await takeBack(tx, list, version, role, asked.at)
-        const back = reversed(change.detail.items)
+        const change = await history.find(tx, list.id, version)
+        if (!change || version >= list.version || !isUndoable(change, where.role)) throw no('notThere')
+        await takeBack(tx, list, change, asked.at)
+        const { pair } = change.detail
+        const undone = { kind: 'undo', isExempt: change.kind !== 'undo' } as const
         if (pair && other) {
-          const half = await takeBack(tx, other, pair.version, role, asked.at)
-          await moveBack(tx, list, other, back)
-          await write(
-            other,
-            {
-              kind: 'undo',
-              detail: {
-                items: reversed(half.detail.items),
-                ...asUndone(half),
-                pair: { listId: list.id, version: list.version }
-              }
-            },
-            'pair'
-          )
-          return write(list, {
-            kind: 'undo',
-            detail: { items: back, ...asUndone(change), pair: { listId: other.id, version: other.version } }
+          const half = await history.find(tx, other.id, pair.version)
+          if (!half) throw no('notThere')
+          await takeBack(tx, other, half, asked.at)
+          const [here, there] = [
+            { list, items: change.detail.items },
+            { list: other, items: half.detail.items }
+          ]
+          const hasLeft = change.detail.items.some(({ after }) => after === null)
+          const halves = hasLeft ? { source: here, target: there } : { source: there, target: here }
+          const { source, target } = await moveBack(tx, halves, asked)
+          const detailOf = (of: Change, items: ItemChange[], { id: listId, version }: OpenList) => ({
+            ...{ items, ...asUndone(of) },
+            pair: { listId, version }
           })
+          await write(other, { ...undone, detail: detailOf(half, hasLeft ? target : source, list) }, 'pair')
+          return write(list, { ...undone, detail: detailOf(change, hasLeft ? source : target, other) })
         }
-        await apply(tx, list, back)
+        const back = await applyChanges(tx, list, reversed(change.detail.items), () => pair !== undefined)
         const listChange = change.detail.list && { before: change.detail.list.after, after: change.detail.list.before }
         if (change.detail.list) await applyToList(tx, list, change.detail.list)
         return write(list, {
-          kind: 'undo',
+          ...undone,
           detail: { items: back, ...asUndone(change), ...(listChange && { list: listChange }) }
         })
       })
-      const who = asWas && otherThan(list, asWas)
-      return resultOf(outcome, ({ detail }) => ({ kind: asWas?.kind ?? 'undo', items: detail.items, who }))
+      return resultOf(outcome, ({ detail }) => ({ kind: known?.kind ?? 'undo', items: detail.items, who: known?.who }))
     },
 
     /** Undoes the ticks from change `first` to change `last`, as one change. Refused where anything else is among them. */
@@ -179,81 +177,66 @@ export function undoRules({ accounts, changes, history, members }: Store) {
       const outcome = await changes.decide<NotUndone>(db, asked, where, async (tx, list) => {
         if (last >= list.version || last - first >= MAX_TICKS) throw no('notThere')
         const range = { after: first - 1, before: last + 1 }
-        const all = await history.between(tx, list.id, { ...range, limit: MAX_TICKS })
-        const ticks = all.filter(({ detail }) => detail.list || detail.items.some(isTouched))
-        if (ticks.length === 0 || ticks.some(({ kind }) => kind !== 'tick')) throw no('notThere')
-        for (const change of ticks) check(change, asked.at)
-        makerId = ticks[0]?.accountId ?? makerId
-        const back = ticks.flatMap(({ detail }) => reversed(detail.items))
-        await apply(tx, list, back)
+        // By item, so that the memory needed does not grow with the number of changes.
+        const byItem = new Map<number, ItemChange>()
+        for await (const change of history.back(tx, list.id, range)) {
+          if (!change.detail.list && !change.detail.items.some(isTouched)) continue
+          if (change.kind !== 'tick') throw no('notThere')
+          check(change, asked.at)
+          if (byItem.size === 0) makerId = change.accountId
+          for (const one of reversed(change.detail.items))
+            byItem.set(one.id, { ...one, before: (byItem.get(one.id) ?? one).before })
+        }
+        if (byItem.size === 0) throw no('notThere')
+        const back = await applyChanges(tx, list, [...byItem.values()])
         await history.markUndone(tx, list, range, NOT_OF_ITEMS)
-        return { kind: 'undo', detail: { items: back, undoes: last, since: first - 1 } }
+        return { kind: 'undo', detail: { items: back, undoes: last, since: first - 1 }, isExempt: true }
       })
       const maker = makerId === where.actorId ? undefined : await accounts.findIdentity(db, makerId)
       return resultOf(outcome, ({ detail }) => ({ kind: 'tick' as const, items: detail.items, who: maker?.name }))
     },
 
     /**
-     * Undoes all changes after `version`, as one change. Refused where an item was moved to or from another list since: it
-     * would be on both lists afterwards, or on none.
+     * Undoes all changes after `version`, as one change. Refused where an item was moved since, to or from another list that
+     * the actor may write on: it would be on both lists afterwards, or on none, and that move can be undone first.
      */
-    async undoSince(db: DbSession, list: ListAccess, version: number, key?: string): Promise<UndoOutcome> {
-      const asked = askedBy(list.actorId, key, 'undo since', list.id, version)
-      const outcome = await changes.decide<NotUndone>(db, asked, list, async (tx, list) => {
+    async undoSince(db: DbSession, where: ListAccess, version: number, key?: string): Promise<UndoOutcome> {
+      const asked = askedBy(where.actorId, key, 'undo since', where.id, version)
+      const outcome = await changes.decide<NotUndone>(db, asked, where, async (tx, list) => {
         if (version >= list.version - 1) throw no('notThere')
         const now = contentsById(await listRows.all(tx, list))
         const then = new Map(now)
-        const moved = new Set<number>()
-        let oldest: Change | undefined
-        for await (const change of history.back(tx, list.id, { after: version, before: list.version })) {
+        /** For each moved item, the other list of its latest move; undefined if that move was undone. */
+        const moved = new Map<number, number | undefined>()
+        let oldest: Pick<Change, 'version' | 'at'> | undefined
+        let isExempt = true
+        for await (const { kind, detail, undoneBy, ...change } of history.back(tx, list.id, {
+          after: version,
+          before: list.version
+        })) {
           oldest = change
-          wind(then, change.detail.items)
-          if (change.detail.pair) for (const { id } of change.detail.items) moved.add(id)
+          isExempt &&= kind !== 'undo'
+          wind(then, detail.items)
+          if (!detail.pair) continue
+          for (const { id } of detail.items)
+            if (!moved.has(id)) moved.set(id, undoneBy === null ? detail.pair.listId : undefined)
         }
         // After a restore the next change has a much higher version.
         const isComplete = oldest?.version === version + 1 || (await history.exists(tx, list.id, version))
         if (!oldest) throw no(isComplete ? 'notThere' : 'tooOld')
         if (!isComplete || oldest.at < asked.at - UNDO_MS) throw no('tooOld')
-        if ([...moved].some(id => then.has(id) !== now.has(id))) throw no('moved')
-        const done = [...new Set([...now.keys(), ...then.keys()])].flatMap((id): ItemChange[] => {
+        const others = [...moved].flatMap(([id, listId]) => (then.has(id) === now.has(id) ? [] : (listId ?? [])))
+        for (const listId of new Set(others)) if (await findWritable(tx, where.actorId, listId)) throw no('moved')
+        const wanted = [...new Set([...now.keys(), ...then.keys()])].flatMap((id): ItemChange[] => {
           const [before = null, after = null] = [now.get(id), then.get(id)]
           const change = before && after ? differenceOf(before, after) : { before, after }
           return change ? [{ id, ...change }] : []
         })
-        await apply(tx, list, done)
+        const done = await applyChanges(tx, list, wanted, id => moved.has(id))
         await history.markUndone(tx, list, { after: version, before: list.version }, NOT_OF_ITEMS)
-        return { kind: 'undo', detail: { items: done, since: version } }
+        return { kind: 'undo', detail: { items: done, since: version }, isExempt }
       })
       return resultOf(outcome, ({ detail }) => ({ kind: 'undo' as const, items: detail.items }))
     }
-  }
-
-  /** Moves items back to the list that they came from. */
-  async function moveBack(tx: Db, list: OpenList, other: OpenList, back: readonly ItemChange[]): Promise<void> {
-    const comes = back.filter(({ before }) => before === null)
-    const goes = back.filter(({ after }) => after === null)
-    for (const [from, to, moved] of [
-      [other, list, comes],
-      [list, other, goes]
-    ] as const) {
-      if (moved.length === 0) continue
-      const ids = moved.map(({ id }) => id)
-      const found = await listRows.some(tx, from, ids)
-      for (const { id, before, after } of moved) {
-        const item = found.get(id)
-        if (!item || !isStill(item, (before ?? after) as ItemContent)) throw no('overtaken')
-      }
-      await listRows.move(tx, from, to, ids)
-    }
-  }
-}
-
-/** Sets `items` back to what they were before a change. */
-export function wind(items: Map<number, ItemContent>, changed: readonly ItemChange[]): void {
-  for (const { id, before, after } of changed) {
-    const now = items.get(id)
-    if (before === null) items.delete(id)
-    else if (after === null) items.set(id, before as ItemContent)
-    else if (now) items.set(id, { ...now, ...before })
   }
 }

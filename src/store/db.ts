@@ -17,6 +17,8 @@ export interface SqlFlavor<Builder = object> {
   insertReturningId(db: Builder, into: never, row: never): Promise<number | undefined>
   deleteSome(db: Builder, from: never, condition: SQL, limit: number): unknown
   forUpdate(select: never): unknown
+  /** A text column for comparisons by its bytes, where the collation takes different characters for the same. */
+  bytewise?(column: SQLWrapper): SQL
   toQuery(query: SQL): Query
 }
 
@@ -124,6 +126,14 @@ export function builtOnce(build: (db: Db) => SQLWrapper) {
 export function padded<T>(values: readonly T[]): T[] {
   const length = values.length === 0 ? 0 : 2 ** Math.ceil(Math.log2(values.length))
   return Array.from({ length }, (_, n) => values[Math.min(n, values.length - 1)] as T)
+}
+
+/** Values in one `inArray`: SQLite takes 32,766 parameters, and an undo can leave more items than that on a list. */
+const MAX_VALUES = 16_384
+
+/** Splits values into parts that each fit into one statement; none for no values. */
+export function chunks<T>(values: readonly T[], size: number = MAX_VALUES): T[][] {
+  return Array.from({ length: Math.ceil(values.length / size) }, (_, n) => values.slice(n * size, (n + 1) * size))
 }
 
 /** Stops drizzle from wrapping a driver's error in its own, whose message would put the query's values into the log. */

@@ -23,6 +23,9 @@ export const accounts = table('clientes', {
   emailKey: text('email_key')
 })
 
+/** Stored as the password of an account that is being deleted. No password matches it. */
+export const LEAVING = '*deleted: carrinho takes away what is left'
+
 /** The guide's `compras`. */
 export const items = table('compras', {
   id: id('id_compras'),
@@ -146,6 +149,16 @@ export const changes = table('changes', {
   at: number('at').notNull()
 })
 
+/** How much history each account wrote. Rows are only added, so that servers never collide on a counter. @see historyLimit */
+export const historyUsage = table('history_usage', {
+  accountId: number('account_id').notNull(),
+  id: text('id').notNull(),
+  /** 1: written by guests of the account's lists. */
+  isGuest: number('is_guest').notNull(),
+  bytes: number('bytes').notNull(),
+  at: number('at').notNull()
+})
+
 /** What each account bought, by its name folded: what is suggested to it. */
 export const remembered = table('remembered', {
   accountId: number('account_id').notNull(),
@@ -191,6 +204,8 @@ export const pictures = table('pictures', {
   width: number('width').notNull(),
   height: number('height').notNull(),
   addedAt: number('added_at').notNull(),
+  /** Who added it, if not the account itself; 0 for a deleted account. @see addPictures */
+  addedBy: number('added_by'),
   /** When the sweep first found it on no item. */
   unnamedSince: number('unnamed_since')
 })
@@ -313,6 +328,7 @@ export const ownTables: readonly PgTable[] = [
   members,
   invitations,
   changes,
+  historyUsage,
   remembered,
   shopOrders,
   pictures,
@@ -336,6 +352,8 @@ export interface Belonging {
   key: PgColumn
   /** Columns left out of that copy: secrets and internals. */
   hidden: readonly string[]
+  /** A column that can have megabytes, so that rows are batched by its size. */
+  large?: PgColumn
   /** The rows give access to an account or a list. */
   opens?: true
 }
@@ -364,9 +382,17 @@ export const ofAccount: readonly Belonging[] = [
     table: shopOrders,
     of: shopOrders.accountId,
     key: shopOrders.shop,
-    hidden: ['accountId', 'shop', 'version']
+    hidden: ['accountId', 'shop', 'version'],
+    large: shopOrders.trips
   },
-  { name: 'pictures', table: pictures, of: pictures.accountId, key: pictures.hash, hidden: ['accountId'] },
+  { name: 'pictures', table: pictures, of: pictures.accountId, key: pictures.hash, hidden: ['accountId', 'addedBy'] },
+  {
+    name: 'historyUsage',
+    table: historyUsage,
+    of: historyUsage.accountId,
+    key: historyUsage.id,
+    hidden: ['accountId', 'id']
+  },
   {
     name: 'sessions',
     table: sessions,
@@ -412,10 +438,17 @@ export const ofList: readonly Belonging[] = [
     key: invitations.id,
     hidden: ['id', 'hash']
   },
-  { name: 'changes', table: changes, of: changes.listId, key: changes.version, hidden: ['accountId', 'key', 'digest'] }
+  {
+    name: 'changes',
+    table: changes,
+    of: changes.listId,
+    key: changes.version,
+    hidden: ['accountId', 'key', 'digest'],
+    large: changes.detail
+  }
 ]
 
 /** Rows that an account left on lists that are gone, or not its own. */
 export const traces: readonly Belonging[] = [
-  { name: 'changes', table: changes, of: changes.accountId, key: changes.key, hidden: [] }
+  { name: 'changes', table: changes, of: changes.accountId, key: changes.key, hidden: [], large: changes.detail }
 ]

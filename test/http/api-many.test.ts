@@ -101,7 +101,7 @@ forEachEngine('the API of several items at once', engine => {
     const known = assertProblem(await program.post('/lists/first/add', taken), 409, 'id_taken')
     assert.deepEqual(
       [known.detail, known.errors],
-      ['Another item of the account has this id. Nothing was done.', undefined]
+      ['Another item on the list has this id. Nothing was done.', undefined]
     )
     const twice = randomUUID()
     const same = { items: [twice, twice].map(id => ({ name: 'a', id })) }

@@ -52,8 +52,8 @@ forEachEngine('the API of who uses a list', engine => {
     const ids = twice.map(reply => (reply.json() as { id: string }).id)
     assert.equal(ids[0], ids[1])
     const [first, second] = twice.map(reply => (reply.json() as { url: string }).url.split('/').at(-1))
-    assertProblem(await theirs.post(`/invitations/${first}/accept`), 404, 'not_found')
-    assert.equal((await theirs.post(`/invitations/${second}/accept`)).status, 200)
+    assert.equal(first, second)
+    assert.equal((await theirs.post(`/invitations/${first}/accept`)).status, 200)
   })
 
   test('makes links for guests, who need no account', async t => {

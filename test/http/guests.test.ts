@@ -191,7 +191,7 @@ describe('a link for guests', () => {
     const { people } = (await ana.getJson('/carrinho/partilhar')).json() as { people: { id: number }[] }
     await ana.get('/carrinho/partilhar')
     await ana.post('/carrinho/partilhar/papel', { id: String(people[1]?.id), role: 'none', operation: 'tirar-o-rui' })
-    assert.match(visibleText((await ana.get('/carrinho/partilhar')).text), /sem conta deixaram de servir/)
+    assert.match(visibleText((await ana.get('/carrinho/partilhar')).text), /Foi cancelada 1 ligação/)
     assert.equal((await guest.get(link)).status, 410)
   })
 

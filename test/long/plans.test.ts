@@ -2,6 +2,8 @@ import assert from 'node:assert/strict'
 import { before, test } from 'node:test'
 import { readConfig } from '../../src/config/config.ts'
 import { GUEST } from '../../src/lists/access.ts'
+import { memberChange } from '../../src/lists/change-detail.ts'
+import { historyLimit } from '../../src/lists/history-limit.ts'
 import { listRows, type OpenList } from '../../src/lists/rows.ts'
 import { openDialect, type Store, storeOn } from '../../src/open-store.ts'
 import { overdue } from '../../src/pruning.ts'
@@ -35,6 +37,7 @@ const GROWING = [
   'compras',
   'lists',
   'changes',
+  'history_usage',
   'remembered',
   'shop_orders',
   'pictures',
@@ -186,7 +189,6 @@ async function askAll(store: Store): Promise<string[]> {
     await items.find(db, where, 'u1')
     await lists.find(db, where)
     await history.page(db, where, { before: 10, limit: 10 })
-    await history.page(db, where, { before: 10, limit: 10, itemId: item.id })
     await pictures.ofList(db, where, hash)
     await pictures.ofList(db, { ...where, actorId: id + 1 }, hash)
   }
@@ -199,9 +201,11 @@ async function askAll(store: Store): Promise<string[]> {
   await lists.all(db, id)
   await lists.findAny(db, id, id)
   await lists.countOfFirst(db, id)
-  await lists.removedSince(db, id, now)
+  await lists.removedSince(db, id, now, 10)
   for await (const _ of history.back(db, id, { after: 0, before: 10 })) break
-  await history.between(db, id, { after: 0, before: 10, limit: 10 })
+  for await (const _ of history.back(db, id, { after: 0, before: 10, itemId: item.id })) break
+  await history.find(db, id, 1)
+  await history.fillMemberNames(db, [memberChange(id, null, 'writer')])
   await history.exists(db, id, 1)
 
   await pictures.touch(db, id, hash)
@@ -230,7 +234,6 @@ async function askAll(store: Store): Promise<string[]> {
   await members.heirs(db, id)
   await members.openInvitations(db, id, now)
   await members.addInvitation(db, unused)
-  await members.replaceUnused(db, unused, now - 1)
   await members.findInvitation(db, hash, 0)
   await members.revoke(db, id, 'a', now)
   await members.addInvitation(db, { ...unused, id: 'b', hash: 'b', isGuest: 1, expiresAt: now + 60_000 })
@@ -258,7 +261,6 @@ async function askAll(store: Store): Promise<string[]> {
 
   const order = { name: '', ordered: '[]', byHand: 0, trips: '[]', learns: 1, version: 1 }
   await shopOrders.all(db, id)
-  await shopOrders.whole(db, id)
   await shopOrders.find(db, id, '')
   await shopOrders.add(db, { accountId: id, shop: '', ...order })
   await shopOrders.replace(db, { accountId: id, shop: '', ...order }, 1)
@@ -304,35 +306,40 @@ async function askAll(store: Store): Promise<string[]> {
     const [list, there] = (await rows.open(tx, refs, now)) as [OpenList, OpenList]
     await rows.open(tx, [{ ...first, actorId: GUEST, guestLink: 'b' }], now)
     const removed = { isTemplate: false, name: '', putAwayAt: null, removedAt: now }
-    await lists.count(tx, id)
+    await lists.count(tx, id, now)
+    await lists.countJoined(tx, id)
     await lists.add(tx, { ownerId: id, name: '', isTemplate: false, version: 1, createdAt: now })
     await history.markUndone(tx, list, { after: 0, before: 2 })
     await history.markRedone(tx, list, list.version, { after: 0, before: 2 })
-    await pictures.count(tx, id)
-    await pictures.add(tx, { accountId: id, hash: 'a', smallHash: 'b', bytes: 1, width: 1, height: 1, addedAt: now })
+    await pictures.counted(tx, id, { addedBy: id + 1, at: now, limit: 10 })
+    await pictures.add(tx, [
+      { accountId: id, hash: 'a', smallHash: 'b', bytes: 1, width: 1, height: 1, addedAt: now, addedBy: null }
+    ])
+    await historyLimit(1)(tx, { actorId: id, ownerId: id, kind: 'add', bytes: 1_000_000, at: now })
     await members.count(tx, id)
     await members.add(tx, { listId: id, accountId: id + 1, role: 'writer', joinedAt: now })
     await members.roleIn(tx, id, id + 1)
     await members.setRole(tx, id, id + 1, 'reader')
     await members.remove(tx, id, id + 1)
     await members.use(tx, 'a', now)
-    await members.revokeShared(tx, id, now)
+    await members.revokeAll(tx, id, now)
     await rows.ensure(tx, first, now)
     await rows.all(tx, list)
     await rows.some(tx, list, [item.id])
     await rows.count(tx, list)
     await rows.find(tx, list, [item.id, 'u1'])
-    await rows.hasUid(tx, list, ['u1'])
+    await rows.holdersOf(tx, list, ['u1'])
+    await rows.withUniqueUids(tx, list, [{ id: item.id, before: null, after: { uid: 'u1' } }])
     await rows.add(tx, list, [content()])
     await rows.add(tx, list, [content(), content()])
     await rows.putBack(tx, list, [{ id: item.id, after: content() }])
     await rows.set(tx, list, item.id, content())
     await rows.tick(tx, list, [item.id], now)
     await rows.tickAll(tx, list, { done: [], open: [item.id], at: now })
-    await rows.move(tx, list, there, [item.id])
+    await rows.move(tx, list, there, [item])
     await rows.remove(tx, list, [item.id])
     await rows.removeAll(tx, list, [item])
-    await rows.giveTo(tx, there, id)
+    await rows.giveTo(tx, there, id, now)
     await rows.setList(tx, there, removed)
     await lists.openRemoved(tx, id, there.id)
   })
@@ -342,6 +349,7 @@ async function askAll(store: Store): Promise<string[]> {
   for (const what of Object.keys(overdue(now))) await deleteOverdue(db, what as Prunable, 1, 10)
   await belongings.countItems(db, id)
   await history.disown(db, id)
+  await pictures.disown(db, id)
   for (const one of [...ofList, ...traces, ...ofAccount]) {
     const { last } = await belongings.read(db, one, id, undefined, 1)
     await belongings.read(db, one, id, last ?? 0, 1)
@@ -378,6 +386,7 @@ async function fill(database: TestDatabase): Promise<void> {
       select ${named('i')}, ${named('h')}, ${owner}, 'writer', ${now}, ${now} + n, 0, 0 from ${each}`,
     `insert into changes (list_id, version, account_id, change_key, digest, kind, item_id, at)
       select ${owner}, ${place}, ${owner}, ${named('k')}, '-', 'add', n, ${now} + n from ${each}`,
+    `insert into history_usage (account_id, id, is_guest, bytes, at) select ${owner}, ${named('u')}, 0, 0, ${now} + n from ${each}`,
     `insert into remembered (account_id, folded, name, shop, unit, thousandths, score, bought_at)
       select ${owner}, ${named('leite ')}, ${named('Leite ')}, '', '', 1000, n, ${now} from ${each}`,
     `insert into shop_orders (account_id, shop, name, ordered, by_hand, trips, learns, version)

@@ -5,13 +5,13 @@ import type { ListChange } from '../../src/lists/changes.ts'
 import { cartRules } from '../../src/lists/items.ts'
 import { sharingRules } from '../../src/lists/sharing.ts'
 import { family, thing } from '../helper/families.ts'
-import { forEachEngine } from '../helper.ts'
+import { forEachEngine, sessionSecret } from '../helper.ts'
 
 forEachEngine('a guest', engine => {
   const { site, one, two, listWith, names } = family(engine)
 
   const letIn = async (where: ListAccess, role: MemberRole) => {
-    const sharing = sharingRules(site.stores[0])
+    const sharing = sharingRules(site.stores[0], [sessionSecret])
     const made = await sharing.invite(one.db, where, { role, days: 1, isReusable: true, isGuest: true })
     assert.ok('token' in made)
     const guest = await sharing.guestList(one.db, made.token)

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { FileItem, FileList } from '../../src/lists/formats/lists-in-file.ts'
 import { importRules } from '../../src/lists/importing.ts'
-import { MAX_LISTS } from '../../src/lists/lists.ts'
+import { MAX_LISTS } from '../../src/lists/list-limits.ts'
 import { family } from '../helper/families.ts'
 import { forEachEngine } from '../helper.ts'
 

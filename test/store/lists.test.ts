@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { ownList } from '../../src/lists/access.ts'
-import { listRules, MAX_LISTS } from '../../src/lists/lists.ts'
+import { MAX_LISTS } from '../../src/lists/list-limits.ts'
+import { listRules } from '../../src/lists/lists.ts'
 import { family, thing, versionOf } from '../helper/families.ts'
 import { cases, forEachEngine } from '../helper.ts'
 
@@ -159,7 +160,8 @@ forEachEngine('lists', engine => {
     const some = (await two.lists.all(two.db, accountId)).find(({ isFirst }) => !isFirst)
     await one.lists.remove(one.db, ownList(accountId, some?.id ?? 0))
     assert.equal((await one.lists.make(one.db, accountId, { name: 'x' }, 'k')).status, 'done')
-    assert.deepEqual(await one.lists.restore(one.db, ownList(accountId, some?.id ?? 0)), { status: 'tooManyLists' })
+    assert.equal((await one.lists.restore(one.db, ownList(accountId, some?.id ?? 0))).status, 'done', 'an undo')
+    assert.deepEqual(await one.lists.make(one.db, accountId, { name: 'y' }), { status: 'tooManyLists' })
   })
 
   // SQLite runs its transactions one after the other.

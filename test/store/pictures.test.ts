@@ -9,7 +9,7 @@ import { pictureRules } from '../../src/lists/pictures/rules.ts'
 import { sweep } from '../../src/lists/pictures/sweep.ts'
 import { sharingRules } from '../../src/lists/sharing.ts'
 import { family, versionOf } from '../helper/families.ts'
-import { cases, filesIn, folderOfFiles, forEachEngine, hashOf, photo } from '../helper.ts'
+import { cases, filesIn, folderOfFiles, forEachEngine, hashOf, photo, sessionSecret } from '../helper.ts'
 
 const DAY_MS = 24 * 60 * 60_000
 
@@ -161,7 +161,7 @@ forEachEngine('pictures and their files', engine => {
     const { listId, version } = removed
     const accountId = await site.addAccount()
     await one.store.members.add(one.db, { listId, accountId, role: 'writer', joinedAt: 1 })
-    await sharingRules(one.store).handOver(one.db, where, accountId)
+    await sharingRules(one.store, [sessionSecret]).handOver(one.db, where, accountId)
     const theirs = ownList(accountId, listId)
     assert.equal((await one.history.undo(one.db, theirs, version)).status, 'done')
     assert.equal(await rulesOn(0).fileOf(one.db, theirs, hash, false), hash)

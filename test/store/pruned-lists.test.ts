@@ -4,7 +4,7 @@ import type { ListAccess } from '../../src/lists/access.ts'
 import { sharingRules } from '../../src/lists/sharing.ts'
 import { prune } from '../../src/pruning.ts'
 import { family } from '../helper/families.ts'
-import { forEachEngine } from '../helper.ts'
+import { forEachEngine, sessionSecret } from '../helper.ts'
 
 const DAY_MS = 24 * 60 * 60_000
 
@@ -19,7 +19,12 @@ forEachEngine('pruning', engine => {
     const list = await make(await site.addAccount(), 'Festa')
     const accountId = await site.addAccount()
     await one.store.members.add(one.db, { listId: Number(list.id), accountId, role: 'writer', joinedAt: 1 })
-    await sharingRules(one.store).invite(one.db, list, { role: 'reader', days: 30, isReusable: true, isGuest: true })
+    await sharingRules(one.store, [sessionSecret]).invite(one.db, list, {
+      role: 'reader',
+      days: 30,
+      isReusable: true,
+      isGuest: true
+    })
     return { list, memberId: accountId }
   }
 

@@ -1,13 +1,14 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { type ListAccess, ownList } from '../../src/lists/access.ts'
+import { handOverRules } from '../../src/lists/hand-over.ts'
 import { sharingRules } from '../../src/lists/sharing.ts'
 import { family, thing, versionOf } from '../helper/families.ts'
-import { forEachEngine } from '../helper.ts'
+import { forEachEngine, sessionSecret } from '../helper.ts'
 
 forEachEngine('a shared list', engine => {
   const { site, one, two, make, add, names, view } = family(engine)
-  const sharing = () => sharingRules(one.store)
+  const sharing = () => sharingRules(one.store, [sessionSecret])
   const terms = { role: 'writer', days: 7, isReusable: false } as const
 
   const newList = async () => make(await site.addAccount(), 'Festa')
@@ -103,7 +104,7 @@ forEachEngine('a shared list', engine => {
       const token = await invite(await newList(), isReusable)
       const accountId = await site.addAccount()
       const both = await Promise.all(
-        [one, two].map(({ store, db }) => sharingRules(store).accept(db, accountId, token))
+        [one, two].map(({ store, db }) => sharingRules(store, [sessionSecret]).accept(db, accountId, token))
       )
       assert.deepEqual(both.map(({ status }) => status).sort(), ['done', 'member'])
     }
@@ -115,10 +116,10 @@ forEachEngine('a shared list', engine => {
     const { members } = one.store
     const heirs: typeof members.heirs = async (...asked) => {
       const found = await members.heirs(...asked)
-      await sharingRules(two.store).setRole(two.db, heir, heir.actorId, null)
+      await sharingRules(two.store, [sessionSecret]).setRole(two.db, heir, heir.actorId, null)
       return found
     }
-    await sharingRules({ ...one.store, members: { ...members, heirs } }).handOverAll(one.db, list.ownerId)
+    await handOverRules({ ...one.store, members: { ...members, heirs } }).handOverAll(list.ownerId, () => one.db)
     assert.ok(await one.lists.find(one.db, ownList(next.actorId, list.id)))
   })
 })

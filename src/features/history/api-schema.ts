@@ -86,7 +86,14 @@ const historySchema = Type.Object(
 )
 export const historyQuery = Type.Object(
   {
-    limit: Type.Optional(Type.Integer({ minimum: 1, maximum: MOST, default: 50, description: 'Changes on a page.' })),
+    limit: Type.Optional(
+      Type.Integer({
+        minimum: 1,
+        maximum: MOST,
+        default: 50,
+        description: 'Changes on a page; fewer if they are large.'
+      })
+    ),
     before: Type.Optional(Type.Integer({ minimum: 1, description: 'Those before this version.' }))
   },
   { additionalProperties: false }

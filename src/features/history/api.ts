@@ -52,8 +52,8 @@ export function historyApi(api: FastifyInstance, { history, carts }: { history: 
     const all = entries.flatMap(({ detail }) => detail.items)
     const said = new Map<number, string>()
     for (const { id, before, after } of all) {
-      const uid = before?.uid ?? after?.uid
-      if (uid) said.set(id, uid)
+      const { uid } = { ...before, ...after }
+      if (uid !== undefined && !said.has(id)) said.set(id, itemIdOf({ id, uid }))
     }
     const others = [...new Set(all.map(({ id }) => id).filter(id => !said.has(id)))]
     const found = await carts.uidsOf(db, list.ownerId, others)

@@ -139,16 +139,17 @@ export function historyPage(pages: FastifyInstance, { history, carts, lists, pic
       isDone: doneAt !== null
     }))
     const photosOf = new Map(then.items.map(item => [item.id, pictures.hashesOf(item)]))
-    const hadPhotos = [...photosOf.values()].some(hashes => hashes.length > 0)
+    const photos = [...new Set([...photosOf.values()].flat())]
+    const hadPhotos = photos.length > 0
     const kept =
       hadPhotos && !wantsJson(request)
-        ? await pictures.hashesOfAccount(request.db, request.list.ownerId)
+        ? await pictures.stored(request.db, request.list.ownerId, photos)
         : new Set<string>()
     const { problem } = pictures.files
     const withPhotos = (row: (typeof rows)[number]) => {
       const all = photosOf.get(row.id) ?? []
-      const photos = all.filter(hash => kept.has(hash))
-      return { ...row, photos: problem === undefined ? photos : [], lost: all.length - photos.length }
+      const stored = all.filter(hash => kept.has(hash))
+      return { ...row, photos: problem === undefined ? stored : [], lost: all.length - stored.length }
     }
     return respond(request, reply, {
       json: () => ({ version: then.version, items: rows.map(row => ({ ...row, amount: row.amount || '1' })) }),

@@ -25,7 +25,7 @@ async function respondChanged(
 ) {
   const { request } = reply
   if (!('listId' in result)) {
-    const isAboutAll = result.status === 'tooOld' || result.status === 'tooManyLists'
+    const isAboutAll = result.status === 'tooOld'
     return refuseButton(request, reply, result.status, {
       goTo: isAboutAll ? ALL_LISTS : `${request.list.base}/opcoes`,
       ...(result.status === 'tooOld' && { key: 'lists.tooOld' })

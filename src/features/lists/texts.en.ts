@@ -36,6 +36,8 @@ export const lists: Texts<typeof pt> = {
   'lists.back': 'Back to the list',
   'lists.all': 'All lists',
   'lists.tooMany': 'You’ve reached the limit of {max} lists. Delete one and try again.',
+  'lists.tooManyDeleted':
+    'You’ve reached the limit of {max} lists, counting those deleted in the last 30 days. Reuse a list you have, or try again later.',
   'lists.reused': 'This page was out of date. Try again.',
   'lists.sameList': 'It is the same list. Choose another one.',
   'lists.first': 'The first list cannot be archived or deleted. You can change its name or delete its items.',

@@ -36,6 +36,8 @@ export const lists: Texts<typeof pt> = {
   'lists.back': 'Volver a la lista',
   'lists.all': 'Todas las listas',
   'lists.tooMany': 'Tienes {max} listas, que es el máximo. Borra una e inténtalo otra vez.',
+  'lists.tooManyDeleted':
+    'Has llegado al máximo de {max} listas, contando las borradas en los últimos 30 días. Usa una que ya tengas o inténtalo más adelante.',
   'lists.reused': 'La página no estaba actualizada. Inténtalo otra vez.',
   'lists.sameList': 'Es la misma lista. Elige otra.',
   'lists.first': 'La primera lista no se puede archivar ni borrar. Puedes cambiarle el nombre o borrar sus artículos.',

@@ -33,6 +33,8 @@ export const lists = {
   'lists.back': 'Voltar à lista',
   'lists.all': 'Todas as listas',
   'lists.tooMany': 'Tem {max} listas, que é o máximo. Apague uma e tente outra vez.',
+  'lists.tooManyDeleted':
+    'Chegou ao máximo de {max} listas, contando as apagadas nos últimos 30 dias. Use uma que já tenha ou tente mais tarde.',
   'lists.reused': 'A página estava desatualizada. Tente outra vez.',
   'lists.sameList': 'É a mesma lista. Escolha outra.',
   'lists.first': 'A primeira lista não se pode arquivar nem apagar. Pode mudar-lhe o nome ou apagar os artigos.',

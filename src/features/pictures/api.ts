@@ -264,6 +264,7 @@ export function picturesApi(api: FastifyInstance, { carts, pictures, history, ro
           case 'notTaken':
             throw notTaken(outcome.why)
           case 'tooManyPictures':
+          case 'ownerFull':
           case 'accountFull': {
             const { problem, key, params } = refusals[outcome.status]
             throw refused(problem, { key, params })

@@ -27,7 +27,9 @@ export const pictures: Texts<typeof pt> = {
   'picture.pixels': 'The picture has more than 50 million pixels. Choose a smaller one.',
   'picture.tooMany': 'This item has reached its limit of {max} pictures. Delete one to add another.',
   'picture.accountFull':
-    'You’ve reached the limit of {max} pictures. Those that you deleted still count for a month, so that it can be undone.',
+    'You can have up to {max} pictures, and there is no room for more. Those you deleted, or added to other people’s lists, count for a month.',
+  'picture.ownerFull':
+    'The account that would get these pictures has no room for them: the limit is {max}. Nothing was done.',
   'picture.busy': 'Many pictures are arriving at once. Wait a few seconds and send it again.',
   'picture.reused': 'This form had already been sent with another picture. Send again to add this one, too.',
   'picture.js.shrinking': 'Preparing the picture…',

@@ -27,7 +27,9 @@ export const pictures: Texts<typeof pt> = {
   'picture.pixels': 'La foto tiene más de 50 millones de píxeles. Elige una más pequeña.',
   'picture.tooMany': 'Este artículo ya tiene {max} fotos, que es el máximo. Borra una para añadir otra.',
   'picture.accountFull':
-    'Tu cuenta ya tiene {max} fotos, que es el máximo. Las que borraste cuentan todavía durante un mes, para poder deshacerlo.',
+    'Puedes tener hasta {max} fotos y no queda espacio para más. Las que borraste o añadiste a listas de otras personas cuentan durante un mes.',
+  'picture.ownerFull':
+    'La cuenta que recibiría estas fotos no tiene espacio para ellas: el máximo es {max}. No se ha hecho nada.',
   'picture.busy': 'Están llegando muchas fotos a la vez. Espera unos segundos y envíala otra vez.',
   'picture.reused': 'Este formulario ya se había enviado con otra foto. Envíalo otra vez para añadir también esta.',
   'picture.js.shrinking': 'Preparando la foto…',

@@ -24,7 +24,9 @@ export const pictures = {
   'picture.pixels': 'A fotografia tem mais de 50 milhões de píxeis. Escolha uma mais pequena.',
   'picture.tooMany': 'Este artigo já tem {max} fotografias, que é o máximo. Apague uma para adicionar outra.',
   'picture.accountFull':
-    'A sua conta já tem {max} fotografias, que é o máximo. As que apagou contam ainda durante um mês, para se poder anular.',
+    'Pode ter até {max} fotografias e não há espaço para mais. As que apagou ou pôs em listas de outras pessoas contam durante um mês.',
+  'picture.ownerFull':
+    'A conta que ia receber estas fotografias não tem espaço para elas: o máximo é {max}. Nada foi feito.',
   'picture.busy': 'Há muitas fotografias a chegar ao mesmo tempo. Espere uns segundos e envie outra vez.',
   'picture.reused':
     'Este formulário já tinha sido enviado com outra fotografia. Envie outra vez para adicionar também esta.',

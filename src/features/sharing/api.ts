@@ -11,8 +11,9 @@ import { refusal } from '../../http/refusals.ts'
 import { logSecurity } from '../../http/security-log.ts'
 import { siteAddress } from '../../http/site-address.ts'
 import { parseId } from '../../lists/ids.ts'
+import { GUEST_DAYS, INVITED_DAYS, type NewInvitation } from '../../lists/invitations.ts'
 import type { Lists } from '../../lists/lists.ts'
-import { GUEST_DAYS, INVITED_DAYS, type NewInvitation, type Sharing } from '../../lists/sharing.ts'
+import type { Sharing } from '../../lists/sharing.ts'
 
 const role = (description: string) => Type.String({ enum: ['writer', 'reader'], description })
 

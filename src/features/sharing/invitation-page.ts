@@ -8,7 +8,8 @@ import { sendToLogin } from '../../http/members.ts'
 import { nothingWrong, respond, type Wrong } from '../../http/respond.ts'
 import { logSecurity } from '../../http/security-log.ts'
 import { newKey } from '../../keys.ts'
-import type { Invitation, Sharing } from '../../lists/sharing.ts'
+import type { Invitation } from '../../lists/invitations.ts'
+import type { Sharing } from '../../lists/sharing.ts'
 import { sharingButtons } from './forms.ts'
 
 /** What a link invites to, for whoever has it, and the button that accepts. */
@@ -28,8 +29,10 @@ export async function invitationPage(site: FastifyInstance, { sharing }: { shari
       const { account, db } = request
       const { owner, list, role, closed } = invitation
       const isMember = account ? await sharing.isMember(db, invitation, account.id) : false
+      // A closed link reveals nothing about the list, which may have another name or owner by now.
+      if (closed && !isMember) return reply.page('invitation-closed', { closed })
       return reply.page('invited', {
-        ...{ owner, role, token, isMember, closed: closed ?? null },
+        ...{ owner, role, token, isMember },
         name: nameOfList(request, { name: list, isFirst: false, owner }),
         base: `/listas/${invitation.listId}`,
         operation: newKey(),

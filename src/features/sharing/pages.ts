@@ -107,19 +107,21 @@ export function sharingPage(pages: FastifyInstance, { config, lists, sharing }: 
     if (id === undefined || !(isMemberRole(role) || role === 'owner' || role === 'none')) throw badRequest()
     const name = (await sharing.people(db, list))?.find(one => one.id === id)?.name ?? ''
     const key = pageKey(fields, 'role', id, role)
-    const hadGuests = role === 'none' && (await sharing.invitations(db, list)).some(({ isGuest }) => isGuest === 1)
+    const countLinks = async () => (await sharing.invitations(db, list)).length
+    const linksBefore = role === 'owner' ? 0 : await countLinks()
     const result =
       role === 'owner'
         ? await sharing.handOver(db, list, id, { key })
         : await sharing.setRole(db, list, id, role === 'none' ? null : role, key)
     if (!('listId' in result)) return refuseButton(request, reply, result.status, { goTo: `${list.base}/partilhar` })
     logSecurity(request, 'member.changed', { list: result.listId, member: id, role })
+    const cancelled = linksBefore > 0 ? linksBefore - (await countLinks()) : 0
     return respond(request, reply, {
       // What was the owner's first list is one of somebody else's now.
       goTo: role === 'owner' ? `/listas/${result.listId}/partilhar` : `${list.base}/partilhar`,
       flash: {
         ...{ kind: 'success', key: `flash.member.${role}`, params: { name } },
-        ...(hadGuests && { also: [{ key: 'flash.guestLinksCancelled' }] })
+        ...(cancelled > 0 && { also: [{ key: 'flash.linksCancelled', params: { count: cancelled } }] })
       },
       json: { status: result.status, version: result.version }
     })

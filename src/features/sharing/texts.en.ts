@@ -34,6 +34,8 @@ export const sharing: Texts<typeof pt> = {
   'sharing.revoke': 'Cancel',
   'sharing.full': 'A list can have {max} people besides its owner. Nothing was done.',
   'sharing.tooManyInvitations': 'You’ve reached the limit of {max} open links. Cancel those you no longer need.',
+  'sharing.tooManyJoined': 'You’ve reached the limit of {max} lists shared with you. Leave one and try again.',
+  'sharing.heirFull': 'That person has no room for another list. Nothing was done.',
   'sharing.lastOwner': 'This list is yours. To leave it, make somebody else the owner first.',
   'sharing.link': 'Share',
   'sharing.readOnly': 'You can see this list, but not change it.',
@@ -54,6 +56,7 @@ export const sharing: Texts<typeof pt> = {
   'invited.accept': 'Join the list',
   'invited.member': 'You are on this list already.',
   'invited.see': 'See the list',
+  'invited.closed': 'This invitation no longer works',
   'invited.used': 'This invitation has been used. Ask whoever sent it for another one.',
   'invited.revoked': 'This invitation was cancelled. Ask whoever sent it for another one.',
   'invited.expired': 'This invitation has expired. Ask whoever sent it for another one.',
@@ -65,5 +68,8 @@ export const sharing: Texts<typeof pt> = {
   'flash.member.reader': '{name} can now only see the list.',
   'flash.member.owner': 'The list is now {name}’s.',
   'flash.member.none': '{name} is no longer on the list.',
-  'flash.guestLinksCancelled': 'Links without an account no longer work. Create new ones if you need them.'
+  'flash.linksCancelled': {
+    one: '{count} link was cancelled, as that person may have it. Create a new one if you need it.',
+    other: '{count} links were cancelled, as that person may have them. Create new ones if you need them.'
+  }
 }

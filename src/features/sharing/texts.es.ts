@@ -34,6 +34,9 @@ export const sharing: Texts<typeof pt> = {
   'sharing.revoke': 'Cancelar',
   'sharing.full': 'Una lista puede tener {max} personas además de su dueño. No se ha hecho nada.',
   'sharing.tooManyInvitations': 'Hay {max} enlaces abiertos, que es el máximo. Cancela los que ya no hagan falta.',
+  'sharing.tooManyJoined':
+    'Ya estás en {max} listas de otras personas, que es el máximo. Sal de una e inténtalo otra vez.',
+  'sharing.heirFull': 'Esa persona no tiene espacio para otra lista. No se ha hecho nada.',
   'sharing.lastOwner': 'Esta lista es tuya. Para salir, entrégala antes a otra persona.',
   'sharing.link': 'Compartir',
   'sharing.readOnly': 'Puedes ver esta lista, pero no cambiarla.',
@@ -54,6 +57,7 @@ export const sharing: Texts<typeof pt> = {
   'invited.accept': 'Entrar en la lista',
   'invited.member': 'Ya estás en esta lista.',
   'invited.see': 'Ver la lista',
+  'invited.closed': 'Esta invitación ya no es válida',
   'invited.used': 'Esta invitación ya se ha usado. Pide otra a quien te la envió.',
   'invited.revoked': 'Esta invitación se ha cancelado. Pide otra a quien te la envió.',
   'invited.expired': 'Esta invitación ha caducado. Pide otra a quien te la envió.',
@@ -65,5 +69,8 @@ export const sharing: Texts<typeof pt> = {
   'flash.member.reader': '{name} ahora solo puede ver la lista.',
   'flash.member.owner': 'La lista es ahora de {name}.',
   'flash.member.none': '{name} ya no está en la lista.',
-  'flash.guestLinksCancelled': 'Los enlaces sin cuenta ya no sirven. Crea otros si hacen falta.'
+  'flash.linksCancelled': {
+    one: 'Se ha cancelado {count} enlace, porque esa persona puede tenerlo. Crea otro si hace falta.',
+    other: 'Se han cancelado {count} enlaces, porque esa persona puede tenerlos. Crea otros si hacen falta.'
+  }
 }

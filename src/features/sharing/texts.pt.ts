@@ -31,6 +31,8 @@ export const sharing = {
   'sharing.revoke': 'Cancelar',
   'sharing.full': 'Uma lista pode ter {max} pessoas além do dono. Nada foi feito.',
   'sharing.tooManyInvitations': 'Há {max} ligações abertas, que é o máximo. Cancele as que já não fazem falta.',
+  'sharing.tooManyJoined': 'Já está em {max} listas de outras pessoas, que é o máximo. Saia de uma e tente outra vez.',
+  'sharing.heirFull': 'Essa pessoa não tem espaço para mais uma lista. Nada foi feito.',
   'sharing.lastOwner': 'Esta lista é sua. Para sair, entregue-a primeiro a outra pessoa.',
   'sharing.link': 'Partilhar',
   'sharing.readOnly': 'Pode ver esta lista, mas não a pode alterar.',
@@ -51,6 +53,7 @@ export const sharing = {
   'invited.accept': 'Entrar na lista',
   'invited.member': 'Já está nesta lista.',
   'invited.see': 'Ver a lista',
+  'invited.closed': 'Este convite já não é válido',
   'invited.used': 'Este convite já foi usado. Peça outro a quem lho enviou.',
   'invited.revoked': 'Este convite foi cancelado. Peça outro a quem lho enviou.',
   'invited.expired': 'Este convite já passou do prazo. Peça outro a quem lho enviou.',
@@ -62,5 +65,8 @@ export const sharing = {
   'flash.member.reader': '{name} pode agora só ver a lista.',
   'flash.member.owner': 'A lista é agora de {name}.',
   'flash.member.none': '{name} já não está na lista.',
-  'flash.guestLinksCancelled': 'As ligações sem conta deixaram de servir. Crie outras, se fizerem falta.'
+  'flash.linksCancelled': {
+    one: 'Foi cancelada {count} ligação, porque essa pessoa a pode ter. Crie outra, se fizer falta.',
+    other: 'Foram canceladas {count} ligações, porque essa pessoa as pode ter. Crie outras, se fizerem falta.'
+  }
 } as const

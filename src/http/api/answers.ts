@@ -47,7 +47,7 @@ const ABOUT: Record<number, { description: string; headers?: Record<string, obje
   422: { description: 'The key was used for another request. Nothing was done.' },
   428: { description: 'If-Match is missing.' },
   429: {
-    description: 'This token made too many requests.',
+    description: 'This token made too many requests, or its account too many changes in a day (`history_limit`).',
     headers: { ...LIMIT_HEADERS, 'Retry-After': whole('Seconds to wait.') }
   },
   500: { description: 'A fault of the service.' },

@@ -28,6 +28,8 @@ export const problemStatus = {
   item_pictures_full: 409,
   account_pictures_full: 409,
   lists_full: 409,
+  deleted_lists_full: 409,
+  joined_lists_full: 409,
   shops_full: 409,
   first_list: 409,
   same_list: 409,
@@ -49,6 +51,7 @@ export const problemStatus = {
   key_reused: 422,
   precondition_required: 428,
   rate_limited: 429,
+  history_limit: 429,
   internal: 500,
   database_unavailable: 503,
   database_read_only: 503,
@@ -157,6 +160,7 @@ export function toProblem(raw: unknown): Problem {
   const { retryAfterSeconds: wait } = error
   const isOurs = error.statusCode < 500
   return new Problem(isOurs || isCode(error.code) ? code : 'internal', {
+    params: error.params,
     cause: error.cause ?? (isOurs || raw instanceof AppError ? undefined : raw),
     headers: { ...error.headers, ...(wait !== undefined && { 'retry-after': String(wait) }) }
   })

@@ -1,17 +1,30 @@
-import { and, asc, count, eq, exists, getTableColumns, gt, gte, inArray, like, or } from 'drizzle-orm'
-import { type Db, padded } from '../../store/db.ts'
+import { and, asc, eq, exists, gt, gte, inArray, isNull, like, lt, or, type SQL } from 'drizzle-orm'
+import { chunks, type Db, padded } from '../../store/db.ts'
 import { accounts, changes, fileFolders, items, lists, pictures } from '../../store/tables.ts'
 import { isList, type ListRef, placeOfItems } from '../access.ts'
-import type { Item } from '../rows.ts'
-import { hashesIn } from './hashes.ts'
+import { KEEP_UNNAMED_MS, MAX_OF_ITEM } from './hashes.ts'
 
 type PictureRow = typeof pictures.$inferSelect
 type FolderRow = typeof fileFolders.$inferSelect
 type CheckedPicture = Pick<PictureRow, 'accountId' | 'hash' | 'unnamedSince'>
+export type NewPicture = Pick<PictureRow, 'hash' | 'smallHash' | 'bytes' | 'width' | 'height'>
 
 const files = { hash: pictures.hash, smallHash: pictures.smallHash }
 
+/** Rows of one account in others' accounts: each of its pictures can be in many. */
+const MAX_COUNTED = 100_000
+
 const isOne = (accountId: number, hash: string) => and(eq(pictures.accountId, accountId), eq(pictures.hash, hash))
+
+/**
+ * Condition: the change has this picture in a `pictures` field. Users' text cannot imitate the field, because JSON escapes its
+ * quotes.
+ */
+function refersTo(db: Db, hash: string): SQL | undefined {
+  const detail = db.flavor.bytewise?.(changes.detail) ?? changes.detail
+  const anyHash = `${'_'.repeat(hash.length)} `
+  return or(...Array.from({ length: MAX_OF_ITEM }, (_, n) => like(detail, `%"pictures":"${anyHash.repeat(n)}${hash}%`)))
+}
 
 /** `pictures`, and in which folders servers keep their files. */
 export const pictureStore = {
@@ -23,7 +36,7 @@ export const pictureStore = {
       eq(items.listId, placeOfItems),
       like(items.pictures, `%${hash}%`)
     )
-    const inChange = and(eq(changes.listId, lists.id), like(changes.detail, `%${hash}%`))
+    const inChange = and(eq(changes.listId, lists.id), refersTo(db, hash))
     const isShown = or(
       exists(db.select({ id: items.id }).from(items).where(inItem)),
       exists(db.select({ id: changes.listId }).from(changes).where(inChange))
@@ -40,26 +53,53 @@ export const pictureStore = {
   },
 
   /** Those of these that an account has. */
-  some: async (db: Db, accountId: number, hashes: readonly string[]): Promise<Omit<PictureRow, 'unnamedSince'>[]> => {
-    if (hashes.length === 0) return []
-    const { unnamedSince: _, ...columns } = getTableColumns(pictures)
-    const isOneOf = and(eq(pictures.accountId, accountId), inArray(pictures.hash, padded(hashes)))
-    return db.select(columns).from(pictures).where(isOneOf)
+  async some(db: Db, accountId: number, hashes: readonly string[]): Promise<NewPicture[]> {
+    const { bytes, width, height } = pictures
+    const found: NewPicture[] = []
+    for (const part of chunks(hashes)) {
+      const isOneOf = and(eq(pictures.accountId, accountId), inArray(pictures.hash, padded(part)))
+      found.push(
+        ...(await db
+          .select({ ...files, bytes, width, height })
+          .from(pictures)
+          .where(isOneOf))
+      )
+    }
+    return found
   },
 
-  /** Counts an account's pictures, and locks the account so that the count holds until the transaction ends. */
-  async count(tx: Db, accountId: number): Promise<number> {
+  /**
+   * The hashes that count against an account's quota when the account `addedBy` adds more; at least `limit` of them if there are
+   * so many. Locks the account, so that the result holds until the transaction ends.
+   */
+  async counted(
+    tx: Db,
+    accountId: number,
+    { addedBy, at, limit }: { addedBy: number; at: number; limit: number }
+  ): Promise<Set<string>> {
     await tx.forUpdate(tx.select({ id: accounts.id }).from(accounts).where(eq(accounts.id, accountId)))
-    const [row] = await tx.select({ n: count() }).from(pictures).where(eq(pictures.accountId, accountId))
-    return row?.n ?? 0
+    const since = at - KEEP_UNNAMED_MS
+    const isKeptFromOthers = and(lt(pictures.addedAt, since), isNull(pictures.unnamedSince))
+    const isOwn = or(isNull(pictures.addedBy), eq(pictures.addedBy, addedBy), isKeptFromOthers)
+    // Locking reads: MariaDB would otherwise show the rows as they were before the account was locked.
+    const read = (condition: SQL | undefined, max: number) =>
+      tx.forUpdate(tx.select({ hash: pictures.hash }).from(pictures).where(condition).limit(max))
+    const own = await read(and(eq(pictures.accountId, accountId), isOwn), limit)
+    const elsewhere = await read(and(eq(pictures.addedBy, accountId), gte(pictures.addedAt, since)), MAX_COUNTED)
+    return new Set([...own, ...elsewhere].map(({ hash }) => hash))
   },
 
   /** Marks a picture as in use. False if the account does not have it. */
   touch: async (tx: Db, accountId: number, hash: string): Promise<boolean> =>
     (await tx.update(pictures).set({ unnamedSince: null }).where(isOne(accountId, hash))).affectedRows > 0,
 
-  async add(tx: Db, row: Omit<PictureRow, 'unnamedSince'>): Promise<void> {
-    await tx.insertNew(pictures, row)
+  async add(tx: Db, rows: readonly Omit<PictureRow, 'unnamedSince'>[]): Promise<void> {
+    for (const row of rows) await tx.insertNew(pictures, row)
+  },
+
+  /** Makes the pictures that an account added to other people's lists anonymous. */
+  async disown(db: Db, accountId: number): Promise<void> {
+    await db.update(pictures).set({ addedBy: 0 }).where(eq(pictures.addedBy, accountId))
   },
 
   /** In the order of their hashes, at most `limit`. */
@@ -91,7 +131,7 @@ export const pictureStore = {
     const found = await db
       .select({ listId: changes.listId })
       .from(changes)
-      .where(and(inArray(changes.listId, mine), gte(changes.at, since), like(changes.detail, `%${hash}%`)))
+      .where(and(inArray(changes.listId, mine), gte(changes.at, since), refersTo(db, hash)))
       .limit(1)
     return found.length > 0
   },
@@ -137,16 +177,4 @@ export const pictureStore = {
   async removeFolder(db: Db, id: string): Promise<void> {
     await db.delete(fileFolders).where(eq(fileFolders.id, id))
   }
-}
-
-/** Gives another account the pictures of these items, as they come onto a list of it. */
-export async function handOnPictures(
-  tx: Db,
-  items: Iterable<Pick<Item, 'pictures'>>,
-  { from, to }: { from: number; to: number }
-): Promise<void> {
-  if (from === to) return
-  const hashes = new Set(Array.from(items).flatMap(item => hashesIn(item.pictures)))
-  for (const row of await pictureStore.some(tx, from, [...hashes]))
-    await pictureStore.add(tx, { ...row, accountId: to })
 }

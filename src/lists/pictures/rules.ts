@@ -21,20 +21,21 @@ import {
 import type { ItemRef } from '../ids.ts'
 import { itemChanger, type NotThere, type Stale } from '../one-item.ts'
 import { contentOf, type Item, listRows, type OpenList } from '../rows.ts'
-import { hashesIn, isHash, joined, MAX_OF_ACCOUNT, MAX_OF_ITEM } from './hashes.ts'
+import { hashesIn, isHash, joined, MAX_OF_ITEM } from './hashes.ts'
+import { addPictures, type NoRoomForPictures } from './quota.ts'
 
 /** The deadline for the database, which begins when the files are written. */
 const WRITE_MS = 8000
 /** Rows that are read at a time. */
 const PART = 100
 
-/** `notTaken`: the upload is no usable picture. `tooManyPictures`: the item has three. `accountFull`: the account has too many. */
+/** `notTaken`: the upload is no usable picture. `tooManyPictures`: the item has three. */
 type NotAdded =
   | NotThere
   | Stale
   | { status: 'notTaken'; why: NotTaken }
   | { status: 'tooManyPictures' }
-  | { status: 'accountFull' }
+  | NoRoomForPictures
 
 interface AddedPicture {
   /** The id of the item. */
@@ -107,11 +108,8 @@ export function pictureRules({ changes, items, pictures }: Store, files: Files) 
         if (had.length >= MAX_OF_ITEM) throw new CalledOff<NotAdded>({ status: 'tooManyPictures' })
         const { ownerId } = list
         if (!(await pictures.touch(tx, ownerId, hash))) {
-          if ((await pictures.count(tx, ownerId)) >= MAX_OF_ACCOUNT) {
-            throw new CalledOff<NotAdded>({ status: 'accountFull' })
-          }
           const bytes = picture.length + small.length
-          await pictures.add(tx, { accountId: ownerId, hash, smallHash, bytes, width, height, addedAt: asked.at })
+          await addPictures(tx, [{ hash, smallHash, bytes, width, height }], { ownerId, ...asked })
         }
         return [...had, hash]
       })
@@ -166,12 +164,9 @@ export function pictureRules({ changes, items, pictures }: Store, files: Files) 
       }
     },
 
-    /** All hashes that the account still has: one that no item has named for a month is not among them. */
-    async hashesOfAccount(db: DbSession, accountId: number): Promise<Set<string>> {
-      // Two servers may together let an account have a few more.
-      const all = await pictures.ofAccount(db, accountId, '', MAX_OF_ACCOUNT + PART)
-      return new Set(all.map(({ hash }) => hash))
-    },
+    /** Those of these hashes that the account still has: one that no item has named for a month is not among them. */
+    stored: async (db: DbSession, accountId: number, hashes: readonly string[]): Promise<Set<string>> =>
+      new Set((await pictures.some(db, accountId, hashes)).map(({ hash }) => hash)),
 
     /** Those of an item, in the order in which they were added. */
     hashesOf: ({ pictures: named }: Pick<Item, 'pictures'>): string[] => hashesIn(named)

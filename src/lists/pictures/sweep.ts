@@ -1,10 +1,9 @@
 import { randomBytes, randomInt } from 'node:crypto'
 import type { Files } from '../../files/files.ts'
 import type { Store } from '../../open-store.ts'
+import { KEEP_UNNAMED_MS } from './hashes.ts'
 
 const DAY_MS = 24 * 60 * 60_000
-/** An unused picture is kept for longer than an undo can bring it back. */
-const KEEP_UNNAMED_MS = 31 * DAY_MS
 /** A younger file may belong to an upload whose row is not written yet. */
 const KEEP_FILES_MS = DAY_MS
 const ROWS = 200

@@ -10,13 +10,28 @@ import { HOLD, nextOrder, tripsOf } from './shop-order.ts'
 export const MAX_SHOPS = 200
 const MAX_TRIPS = 12
 const MAX_STOPS = 150
+/** Names in one trip: a single stop has all that were ticked at once. */
+const MAX_NAMES = 1000
 const LIMIT_MS = 5000
+
+/** Whether an account with orders for these shops may have one for `shop`. The order of the shops themselves does not count. */
+export const hasRoomFor = (shop: string, known: readonly string[]): boolean =>
+  shop === ALL_SHOPS || known.includes(shop) || known.filter(one => one !== ALL_SHOPS).length < MAX_SHOPS
 
 /** An item that was ticked off. An old change may lack some of this. */
 interface Ticked {
   type?: string
   shop?: string
   doneAt?: number | null
+}
+
+function withinLimits(stops: readonly (readonly string[])[]): string[][] {
+  let room = MAX_NAMES
+  return stops.slice(0, MAX_STOPS).flatMap(stop => {
+    const kept = stop.slice(0, room)
+    room -= kept.length
+    return kept.length > 0 ? [kept] : []
+  })
 }
 
 /**
@@ -41,12 +56,12 @@ export function shopLearning(store: Store, report: (error: unknown) => void) {
     if (rows.some(({ shop, learns }) => shop === ALL_SHOPS && learns === 0)) return
     const known = new Set(rows.map(({ shop }) => shop))
     for (const { shop, at, stops } of trips) {
-      if (!known.has(shop) && known.size >= MAX_SHOPS) continue
+      if (!hasRoomFor(shop, [...known])) continue
       known.add(shop)
       await rewrite(db, accountId, shop, row => {
         const before = tripsIn(row.trips)
         if (before.some(trip => trip.at === at)) return undefined
-        const all = [{ shop, at, stops: stops.slice(0, MAX_STOPS) }, ...before]
+        const all = [{ shop, at, stops: withinLimits(stops) }, ...before]
           .sort((a, b) => b.at - a.at)
           .slice(0, MAX_TRIPS)
         const names = once(namesIn(row.ordered))

@@ -20,10 +20,6 @@ export const shopOrderStore = {
       .where(eq(shopOrders.accountId, accountId))
   },
 
-  /** An account's orders with all their columns. */
-  whole: async (db: Db, accountId: number): Promise<ShopOrderRow[]> =>
-    db.select().from(shopOrders).where(eq(shopOrders.accountId, accountId)),
-
   async find(db: Db, accountId: number, shop: string): Promise<ShopOrderRow | undefined> {
     const [row] = await db.select().from(shopOrders).where(isOne(accountId, shop))
     return row
@@ -58,6 +54,7 @@ export const shopOrderStore = {
       .from(items)
       .where(eq(items.accountId, accountId))
       .groupBy(items.shop)
+      .limit(MAX_READ)
     return [...before, ...now].map(({ shop }) => shop)
   },
 

@@ -4,7 +4,7 @@ import { fold } from '../../text.ts'
 import { askedBy, isStale, type Seen, versionsOf } from '../changes.ts'
 import { splitShops } from '../shop-field.ts'
 import { ALL_SHOPS, groupByShop, type Ordering, orderingFrom, writeOrder } from './groups.ts'
-import { MAX_SHOPS, shopLearning } from './learning.ts'
+import { hasRoomFor, shopLearning } from './learning.ts'
 import { namesIn, once, orderWriter, requestsIn, withoutName } from './order-rows.ts'
 import type { ShopOrderRow } from './queries.ts'
 import type { Target } from './schema.ts'
@@ -146,7 +146,13 @@ export function shopRules(store: Store, report: (error: unknown) => void = () =>
       const found = shownNames(known, shop)
       if (!found) return 'notThere'
       const key = fold(shop)
-      if (known.rows.length > MAX_SHOPS && !known.rows.some(row => row.shop === key)) return 'tooManyShops'
+      if (
+        !hasRoomFor(
+          key,
+          known.rows.map(row => row.shop)
+        )
+      )
+        return 'tooManyShops'
       let order: string[] = []
       await rewrite(db, accountId, key, row => {
         const names = new Map([[key, namesIn(row.ordered)]])
@@ -177,7 +183,13 @@ export function shopRules(store: Store, report: (error: unknown) => void = () =>
       const isOther = ({ shop, ordered }: (typeof rows)[number]) =>
         shop !== place && requestsIn(ordered).some(({ key }) => key === asked.key)
       if (rows.some(isOther)) return { status: 'reused' }
-      if (rows.length > MAX_SHOPS && !rows.some(row => row.shop === place)) return { status: 'tooManyShops' }
+      if (
+        !hasRoomFor(
+          place,
+          rows.map(row => row.shop)
+        )
+      )
+        return { status: 'tooManyShops' }
       let outcome: OrderSet = { status: 'stale' }
       await rewrite(db, accountId, place, (row, maybeDone) => {
         const requests = requestsIn(row.ordered)
@@ -237,10 +249,9 @@ export function shopRules(store: Store, report: (error: unknown) => void = () =>
 
     /** Forgets a name in the orders of all shops, and in what was learned of them. */
     async forgetName(db: DbSession, accountId: number, isForgotten: (name: string) => boolean): Promise<void> {
-      for (const row of await shopOrders.whole(db, accountId)) {
-        if (row.shop !== ALL_SHOPS && withoutName(row, isForgotten)) {
-          await rewrite(db, accountId, row.shop, found => withoutName(found, isForgotten))
-        }
+      // A row at a time, as the trips of all shops together can be large.
+      for (const { shop } of await shopOrders.all(db, accountId)) {
+        if (shop !== ALL_SHOPS) await rewrite(db, accountId, shop, found => withoutName(found, isForgotten))
       }
     }
   }

@@ -1,3 +1,4 @@
+import { sql } from 'drizzle-orm'
 import { MySqlDialect, MySqlPreparedQuery, type MySqlSelect } from 'drizzle-orm/mysql-core'
 import { drizzle, type MySqlRemoteDatabase } from 'drizzle-orm/mysql-proxy'
 import type { DatabaseLimits } from '../../config/config.ts'
@@ -60,5 +61,6 @@ const flavor: SqlFlavor<MySqlRemoteDatabase> = {
   insertReturningId: async (db, into, row) => (await db.insert(into).values(row))[0].insertId,
   deleteSome: (db, from, condition, limit) => db.delete(from).where(condition).limit(limit),
   forUpdate: (select: MySqlSelect) => select.for('update'),
+  bytewise: column => sql`cast(${column} as binary)`,
   toQuery: query => dialect.sqlToQuery(query)
 }

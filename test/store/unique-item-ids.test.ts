@@ -1,0 +1,23 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { migrate } from '../../src/store/migrate.ts'
+import { family, thing } from '../helper/families.ts'
+import { forEachEngine } from '../helper.ts'
+
+forEachEngine('migration 0018', engine => {
+  const { site, one, listWith, make, add, view } = family(engine)
+
+  test('leaves an API id that is twice on a list to the older item, and touches no other list', async () => {
+    const { where } = await listWith('older', 'newer', 'newest')
+    const other = await make(where.ownerId, 'Festa')
+    await add(other, thing('elsewhere'))
+    const { where: foreign } = await listWith('foreign')
+    await site.database.query("update compras set uid = 'milk'")
+    await site.database.query('delete from schema_migrations where version = 18')
+    await migrate(one.store.dialect)
+    const uids = []
+    for (const list of [where, other, foreign])
+      uids.push(...(await view(list)).items.map(({ type, uid }) => `${type} ${uid}`))
+    assert.deepEqual(uids, ['newest null', 'newer null', 'older milk', 'elsewhere milk', 'foreign milk'])
+  })
+})
