@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict'
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { test } from 'node:test'
 import {
   addAcross,
@@ -16,6 +18,7 @@ import {
   type Scope,
   signedIn,
   startServer,
+  tempFolder,
   track,
   withinMs
 } from '../helper.ts'
@@ -105,3 +108,24 @@ forEachEngine(
   },
   ['sqlite']
 )
+
+const hasBash = spawnSync('bash', ['--version']).status === 0
+
+test('npm start serves in a shell that has no exec, like cmd.exe', { skip: !hasBash && 'no bash' }, async t => {
+  const shell = join(await tempFolder(t), 'shell')
+  writeFileSync(shell, '#!/usr/bin/env bash\nenable -n exec\neval "$2"\n', { mode: 0o755 })
+  const { env } = await freshDatabase(t, 'sqlite')
+  const npm = await npmStart(t, env, ['npm', 'start', `--script-shell=${shell}`])
+  await eventually(() => assert.match(npm.said(), /carrinho listens on/))
+})
+
+test('npm start exits with 2 and one message for an invalid configuration', async t => {
+  const { env } = await freshDatabase(t, 'sqlite')
+  const { status, stderr } = spawnSync('npm', ['start'], {
+    cwd: root,
+    env: childEnv({ ...env, PORT: 'none' }),
+    encoding: 'utf8'
+  })
+  assert.equal(status, 2, stderr)
+  assert.equal(stderr.match(/^PORT: /gm)?.length, 1, stderr)
+})
