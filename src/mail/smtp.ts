@@ -1,3 +1,4 @@
+import { isIPv4 } from 'node:net'
 import { createTransport } from 'nodemailer'
 import type { Mail } from '../config/mail.ts'
 import type { Letter } from './letters.ts'
@@ -14,10 +15,22 @@ interface Envelope {
 /** Hands a mail to the mail server. @throws what `explain` explains */
 export type Send = (letter: Letter, envelope: Envelope, signal: AbortSignal) => Promise<void>
 
-export function mailServer({ server, from }: Mail): Send {
+/**
+ * The EHLO argument: a fully qualified name or an address literal (RFC 5321, 4.1.3). For a host without a domain, which strict servers
+ * reject, it is undefined and nodemailer uses its default.
+ */
+function getEhloName(site: string): string | undefined {
+  const host = new URL(site).hostname.replace(/\.$/, '')
+  if (host.startsWith('[')) return `[IPv6:${host.slice(1)}`
+  if (isIPv4(host)) return `[${host}]`
+  return host.includes('.') ? host : undefined
+}
+
+export function mailServer({ server, from, site }: Mail): Send {
   const { login, ...where } = server
   const transport = createTransport({
     ...where,
+    name: getEhloName(site),
     ...(login && { auth: login }),
     // A password goes to nobody but whom a certificate names. Without one, TLS with anybody is better than none.
     requireTLS: login !== undefined,
@@ -52,15 +65,22 @@ interface SmtpError {
 }
 
 /**
- * What the log may have of a failure: no answer's text, which names whom a mail was for. `refused`: for good, whom it is for or what it
- * says. Where the site itself is refused, its password or its sender, somebody can mend that.
+ * Enhanced status codes (RFC 3463, RFC 7505) for a recipient that is unknown, malformed, ambiguous, moved, disabled or full. The command
+ * does not tell: Postfix also rejects a wrong sender (5.1.0) or a missing login (5.7.1) at RCPT TO.
+ */
+const RECIPIENT_STATUSES = new Set(['5.1.1', '5.1.2', '5.1.3', '5.1.4', '5.1.6', '5.1.10', '5.2.1', '5.2.2'])
+
+/**
+ * Classifies a failure. `refused` means that the recipient is permanently undeliverable; the operator may be able to fix anything else.
+ * `why` is safe to log: it omits the reply's text, which names the recipient.
  */
 export function explain(error: unknown): { refused: boolean; why: Record<string, string | undefined> } {
   const { code, command = '', response, permanent, message } = error as SmtpError
-  const [answer] = /^\d{3}(?:[ -]\d\.\d{1,3}\.\d{1,3})?/.exec(response ?? '') ?? []
+  const [answer, status = ''] = /^\d{3}(?:[ -](\d\.\d{1,3}\.\d{1,3}))?/.exec(response ?? '') ?? []
   const isNoAddress = code === 'EENVELOPE' && command === 'API'
   return {
-    refused: isNoAddress || (permanent === true && ['RCPT TO', 'DATA'].includes(command)),
+    refused:
+      isNoAddress || (permanent === true && ['RCPT TO', 'DATA'].includes(command) && RECIPIENT_STATUSES.has(status)),
     why: { code, command, answer, ...(command === 'CONN' && response === undefined && { reason: message }) }
   }
 }
