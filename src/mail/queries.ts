@@ -1,9 +1,16 @@
-import { and, asc, eq, lte } from 'drizzle-orm'
+import { and, asc, desc, eq, inArray, lte } from 'drizzle-orm'
 import type { Db } from '../store/db.ts'
-import { mails } from '../store/tables.ts'
+import { loginFailures, mails } from '../store/tables.ts'
 
 /** Times are milliseconds since 1970. */
 export type MailRow = typeof mails.$inferSelect
+
+/** One unit of a mailbox's rate limit. It is a row of `login_failures`, which outlives the mail and its account. */
+interface Slot {
+  id: string
+  mailId: string
+  takenAt: number
+}
 
 /** `mails`: what is still to be sent, by whichever web server comes first. */
 export const mailStore = {
@@ -12,8 +19,22 @@ export const mailStore = {
     await db.insertNew(mails, mail)
   },
 
+  /** Mails that wait for the same slot are due together. The oldest account comes first, so that new accounts cannot starve it. */
   due: async (db: Db, now: number, limit: number): Promise<MailRow[]> =>
-    db.select().from(mails).where(lte(mails.dueAt, now)).orderBy(asc(mails.dueAt)).limit(limit),
+    db.select().from(mails).where(lte(mails.dueAt, now)).orderBy(asc(mails.dueAt), asc(mails.accountId)).limit(limit),
+
+  /** Lists an account's mails of one kind that no server has claimed or tried, the newest first. */
+  listUntried: async (
+    db: Db,
+    { accountId, kind }: Pick<MailRow, 'accountId' | 'kind'>,
+    limit: number
+  ): Promise<MailRow[]> =>
+    db
+      .select()
+      .from(mails)
+      .where(and(eq(mails.accountId, accountId), eq(mails.kind, kind), eq(mails.tries, 0)))
+      .orderBy(desc(mails.queuedAt))
+      .limit(limit),
 
   /** Postpones a mail unless its time has changed meanwhile, so that only one server claims it. */
   async putOff(db: Db, mail: MailRow, { dueAt, tries }: Pick<MailRow, 'dueAt' | 'tries'>): Promise<boolean> {
@@ -23,5 +44,22 @@ export const mailStore = {
 
   async remove(db: Db, id: string): Promise<void> {
     await db.delete(mails).where(eq(mails.id, id))
+  },
+
+  findSlots: async (db: Db, ids: string[]): Promise<Slot[]> =>
+    db
+      .select({ id: loginFailures.id, mailId: loginFailures.subject, takenAt: loginFailures.failedAt })
+      .from(loginFailures)
+      .where(inArray(loginFailures.id, ids)),
+
+  /** Takes a slot if it is still as `seen`, where undefined means that it had no row. False if another mail was faster. */
+  async takeSlot(db: Db, { id, mailId, takenAt }: Slot, seen: Slot | undefined): Promise<boolean> {
+    const values = { subject: mailId, failedAt: takenAt }
+    if (seen) {
+      const isUnchanged = and(eq(loginFailures.id, id), eq(loginFailures.failedAt, seen.takenAt))
+      if ((await db.update(loginFailures).set(values).where(isUnchanged)).affectedRows > 0) return true
+    }
+    // Also after a failed update, as pruning may have deleted the expired row.
+    return (await db.insertNew(loginFailures, { id, ...values })).affectedRows > 0
   }
 }

@@ -6,6 +6,7 @@ import type { Store } from '../open-store.ts'
 import type { DbSession } from '../store/db-session.ts'
 import { nameInMail, writeLetter } from './letters.ts'
 import type { MailRow } from './queries.ts'
+import { mergeRepeats, reserveSlot } from './rate-limit.ts'
 import { explain, mailServer } from './smtp.ts'
 
 const EVERY_MS = 1000
@@ -26,6 +27,13 @@ const GIVE_UP_MS = 24 * 60 * 60_000
 /** Until the next try: longer after each, and differently long for mails that failed together. PostgreSQL takes no fraction. */
 const retryMs = (tries: number): number =>
   Math.round(Math.min(LONGEST_WAIT_MS, FIRST_WAIT_MS * 2 ** (tries - 1)) * (0.75 + Math.random() / 4))
+
+/** A mail that this server is about to send, with its recipient. */
+interface Claimed {
+  mine: MailRow
+  name: string
+  address: string
+}
 
 interface Parts {
   store: Store
@@ -58,39 +66,49 @@ export function startMailing({ store, lifecycle, mail: config, log }: Parts): ()
     }
   }
 
-  /** Whom a mail goes to and what it says; undefined where there is nobody, or nobody any more. */
-  const write = async (mail: MailRow) => {
-    const db = store.beginJob('mail')
-    const account = await store.accounts.findIdentity(db, mail.accountId)
-    if (!account) return undefined
-    const { name, email } = account
-    const letter = writeLetter(mail, { name, site: config.site, link: await linkOf(db, mail) })
-    return { letter, to: { name: nameInMail(name), address: mail.address ?? email } }
-  }
-
-  const sendOne = async (found: MailRow): Promise<void> => {
+  /** Claims a mail and counts it against the rate limit. Undefined if this server is not to send it now. */
+  const claim = async (found: MailRow): Promise<Claimed | undefined> => {
     const mine = { ...found, dueAt: Date.now() + CLAIM_MS, tries: found.tries + 1 }
-    const claim = store.beginJob('mail')
+    const db = store.beginJob('mail')
     // Where an answer was lost it may be this server's all the same: then it waits until that is over, and is not sent twice.
-    if (!(await claim.repeatable(() => store.mails.putOff(claim, found, mine)))) return
-    await sendClaimed(mine).catch(error =>
-      log('warn', { mail: mine.id, err: error }, 'what became of a mail was not saved: it will be sent again')
-    )
+    if (!(await db.repeatable(() => store.mails.putOff(db, found, mine)))) return undefined
+    const account = await store.accounts.findIdentity(db, mine.accountId)
+    if (!account) return void (await db.repeatable(() => store.mails.remove(db, mine.id)))
+    const address = mine.address ?? account.email
+    const slot = await reserveSlot(store, db, mine, address)
+    if (slot === 'reserved') return { mine, name: account.name, address }
+    await postpone(db, mine, slot.freeAt)
+    return undefined
   }
 
-  const sendClaimed = async (mine: MailRow): Promise<void> => {
+  /** Keeps a mail that is over the rate limit until `dueAt`. That does not count as a try. */
+  const postpone = async (db: DbSession, mine: MailRow, dueAt: number): Promise<void> => {
+    const about = { mail: mine.id, kind: mine.kind, account: mine.accountId }
+    if (Date.now() - mine.queuedAt >= GIVE_UP_MS) {
+      await db.repeatable(() => store.mails.remove(db, mine.id))
+      return log('warn', { ...about, reason: 'rate limit' }, 'a mail was given up')
+    }
+    await mergeRepeats(store, db, mine)
+    await db.repeatable(() => store.mails.putOff(db, mine, { dueAt, tries: mine.tries - 1 }))
+    log('info', { ...about, waitSeconds: Math.round((dueAt - Date.now()) / 1000) }, 'mail postponed by the rate limit')
+  }
+
+  const sendOne = (claimed: Claimed): Promise<void> =>
+    sendClaimed(claimed).catch(error =>
+      log('warn', { mail: claimed.mine.id, err: error }, 'what became of a mail was not saved: it will be sent again')
+    )
+
+  const sendClaimed = async ({ mine, name, address }: Claimed): Promise<void> => {
     const about = { mail: mine.id, kind: mine.kind, account: mine.accountId, tries: mine.tries }
     const tryAgain = (afterMs: number, tries: number) => {
       const db = store.beginJob('mail')
       return db.repeatable(() => store.mails.putOff(db, mine, { dueAt: Date.now() + afterMs, tries }))
     }
     try {
-      const written = await write(mine)
-      if (written) {
-        const signal = AbortSignal.any([ending.signal, AbortSignal.timeout(SEND_MS)])
-        await send(written.letter, { id: mine.id, to: written.to }, signal)
-        log('info', about, 'a mail was sent')
-      }
+      const letter = writeLetter(mine, { name, site: config.site, link: await linkOf(store.beginJob('mail'), mine) })
+      const signal = AbortSignal.any([ending.signal, AbortSignal.timeout(SEND_MS)])
+      await send(letter, { id: mine.id, to: { name: nameInMail(name), address } }, signal)
+      log('info', about, 'a mail was sent')
     } catch (error) {
       if (ending.signal.aborted) return void (await tryAgain(0, mine.tries - 1))
       const { refused, why } = explain(error)
@@ -118,7 +136,14 @@ export function startMailing({ store, lifecycle, mail: config, log }: Parts): ()
   const sendDue = async (): Promise<boolean> => {
     if (!lifecycle.isSchemaFit) return false
     const due = await store.mails.due(store.beginJob('mail'), Date.now(), BATCH)
-    await Promise.all(due.map(mail => sendOne(mail).catch(failed)))
+    const sending: Promise<void>[] = []
+    // One claim at a time, so that free slots are taken in the order of the queue.
+    for (const mail of due) {
+      if (stopped) break
+      const claimed = await claim(mail).catch(failed)
+      if (claimed) sending.push(sendOne(claimed))
+    }
+    await Promise.all(sending)
     return due.length === BATCH
   }
 

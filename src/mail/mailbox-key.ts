@@ -1,0 +1,25 @@
+import { domainToUnicode } from 'node:url'
+import { emailKey } from '../login-key.ts'
+
+/** Comments, quotes and angle brackets, which mail servers ignore in an address. */
+const DECORATION = /\([^()]*\)|["<>\\]/g
+
+/** Removes what a sender can vary and still reach the same mailbox: a plus tag, the spelling of the domain, and dots at Gmail. */
+function toCanonical(email: string): string {
+  const [local = '', host = ''] = email.replace(DECORATION, '').split('@')
+  const [user = ''] = local.split('+')
+  const domain = (domainToUnicode(host) || host).replace(/\.$/, '')
+  return ['gmail.com', 'googlemail.com'].includes(domain)
+    ? `${user.replaceAll('.', '')}@gmail.com`
+    : `${user}@${domain}`
+}
+
+/**
+ * The key under which mail to an address is counted. All aliases of a mailbox share one key. The canonical address has another, so that
+ * accounts with aliases cannot delay the mail of the account that has it.
+ */
+export function getMailboxKey(address: string): string {
+  const email = emailKey(address)
+  const canonical = toCanonical(email)
+  return canonical === email ? email : `alias of ${canonical}`
+}

@@ -1,0 +1,59 @@
+import { FAILURE_WINDOW_MS } from '../accounts/login-throttle.ts'
+import { digest } from '../keys.ts'
+import { emailKey } from '../login-key.ts'
+import type { Store } from '../open-store.ts'
+import type { DbSession } from '../store/db-session.ts'
+import type { MailKind } from '../store/tables.ts'
+import { getMailboxKey } from './mailbox-key.ts'
+import type { MailRow } from './queries.ts'
+
+/** Mails to one mailbox. Twelve is the most that the throttle of `/recuperar` allows for one address, so it delays only aliases. */
+const MAILS_PER_HOUR: Readonly<Record<MailKind, number>> = { reset: 12, password: 3, email: 3, formerEmail: 3 }
+/** Slots are pruned with the login failures, so they cannot last longer. */
+const SLOT_MS = FAILURE_WINDOW_MS
+/** The length of `login_failures.id`. */
+const SLOT_ID_LENGTH = 22
+const MAX_MERGED = 100
+
+/**
+ * Counts a mail against the limit of its mailbox and kind. The limit is a fixed set of slots, and a mail holds one for an hour. Taking
+ * one is atomic across web servers, and a retried mail renews the one that it holds.
+ * @returns `reserved`, or the time at which the next slot is free
+ */
+export async function reserveSlot(
+  { mails }: Store,
+  db: DbSession,
+  { id: mailId, kind }: Pick<MailRow, 'id' | 'kind'>,
+  address: string
+): Promise<'reserved' | { freeAt: number }> {
+  const mailbox = getMailboxKey(address)
+  const ids = Array.from({ length: MAILS_PER_HOUR[kind] }, (_, n) =>
+    digest('mail', kind, mailbox, n).slice(0, SLOT_ID_LENGTH)
+  )
+  return db.repeatable(async () => {
+    const slots = await mails.findSlots(db, ids)
+    const now = Date.now()
+    const own = slots.find(slot => slot.mailId === mailId)
+    if (own && (await mails.takeSlot(db, { ...own, takenAt: now }, own))) return 'reserved'
+    let freeAt = Number.POSITIVE_INFINITY
+    for (const id of ids) {
+      const slot = slots.find(found => found.id === id)
+      // A slot dated far ahead was taken by a server with a wrong clock, and would otherwise be held until then.
+      if (slot && Math.abs(now - slot.takenAt) < SLOT_MS) freeAt = Math.min(freeAt, slot.takenAt + SLOT_MS)
+      else if (await mails.takeSlot(db, { id, mailId, takenAt: now }, slot)) return 'reserved'
+      else freeAt = Math.min(freeAt, now + SLOT_MS)
+    }
+    return { freeAt }
+  })
+}
+
+/** Of `mail` and the untried mails with the same account, kind and address, removes all but the newest, which reports the latest change. */
+export async function mergeRepeats({ mails }: Store, db: DbSession, mail: MailRow): Promise<void> {
+  const untried = await mails.listUntried(db, mail, MAX_MERGED)
+  const repeats = untried.filter(
+    ({ id, address }) => id !== mail.id && emailKey(address ?? '') === emailKey(mail.address ?? '')
+  )
+  // Ties are broken by id, so that two servers never remove each other's newest.
+  const [, ...older] = [mail, ...repeats].sort((a, b) => b.queuedAt - a.queuedAt || (a.id < b.id ? -1 : 1))
+  for (const { id } of older) await db.repeatable(() => mails.remove(db, id))
+}
