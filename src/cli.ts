@@ -81,6 +81,11 @@ token
     (await commands()).addToken(email, options)
   )
 
+token
+  .command('revoke <email>')
+  .description('revokes all tokens of an account')
+  .action(async (email: string) => (await commands()).revokeTokens(email))
+
 program
   .command('healthcheck')
   .description('exit 0 or 1 by asking the local server; for container health checks')

@@ -3,7 +3,7 @@ import { accountRules } from './accounts/accounts.ts'
 import { loginThrottle } from './accounts/login-throttle.ts'
 import { createPasswords } from './accounts/passwords.ts'
 import { signupForm } from './accounts/schema.ts'
-import { MAX_TOKENS, tokenRules } from './accounts/tokens/rules.ts'
+import { MAX_TOKENS, revokeAllTokens, tokenRules } from './accounts/tokens/rules.ts'
 import { isScope, MAX_DAYS, parseDays, scopes } from './accounts/tokens/schema.ts'
 import { readDatabaseConfig } from './config/config.ts'
 import { AppError, ConfigError, Refusal } from './errors.ts'
@@ -88,6 +88,9 @@ export const setPassword = (email: string, password: string) =>
     if (result === 'unknown') throw new Refusal(`there is no account with the e-mail ${value.email}`)
     if (result !== 'set') throw mistakes({ password: result })
     print('the password is set, and the sessions of that account have ended')
+    const { id } = await getAccount(store, email)
+    const { length } = await tokenRules(store).list(store.begin(), id)
+    if (length > 0) warn(`${length} API token(s) of that account are still valid (carrinho token revoke EMAIL)`)
   })
 
 /** Prints nothing but the link on standard output, for scripts. */
@@ -112,11 +115,17 @@ export const addToken = (email: string, { scope, name, days }: { scope: string; 
         : [`--name: expects 1 to ${MAX_TEXT} characters`])
     ]
     if (wrong.length > 0 || !isScope(scope) || term === undefined) throw new Refusal(wrong.join('\n'), 2)
-    const account = await rulesOf(store).find(store.begin(), email)
-    if (!account) throw new Refusal(`there is no account with the e-mail ${email}`)
+    const account = await getAccount(store, email)
     const made = await tokenRules(store).make(store.begin(), account.id, { name: name.trim(), scope, days: term })
     if (typeof made === 'string') throw new Refusal(`that account has ${MAX_TOKENS} tokens: revoke some on its page`)
     print(made.token)
+  })
+
+export const revokeTokens = (email: string): Promise<void> =>
+  onSchema(async store => {
+    const { id } = await getAccount(store, email)
+    const db = store.begin()
+    print(`revoked ${await db.repeatable(() => revokeAllTokens(store, db, id))} token(s)`)
   })
 
 export const showStatus = () =>
@@ -210,6 +219,12 @@ async function withStore(work: (store: Store) => Promise<void>): Promise<void> {
 }
 
 const rulesOf = (store: Store) => accountRules(store, createPasswords(), loginThrottle(store), readDatabaseConfig())
+
+async function getAccount(store: Store, email: string): Promise<{ id: number }> {
+  const account = await rulesOf(store).find(store.begin(), email)
+  if (!account) throw new Refusal(`there is no account with the e-mail ${email}`)
+  return account
+}
 
 function checked(form: { name: string; email: string; password: string }) {
   const result = signupForm.check(form)

@@ -12,6 +12,7 @@ import { weaknessOf } from './password-choice.ts'
 import type { Visitor } from './recognition.ts'
 import { replacePassword } from './replacing.ts'
 import { type ClosedReset, findReset, makeResetToken } from './reset-links.ts'
+import { revokeAllTokens } from './tokens/rules.ts'
 
 /** Whoever asks for a link is answered no sooner, so that it takes the same whether or not there is such an account. */
 const ANSWER_MS = 300
@@ -59,23 +60,27 @@ export function resetRules(parts: AccountParts) {
       db: DbSession,
       token: string,
       password: string,
-      { proofs, language }: Visitor
-    ): Promise<{ accountId: number; ended: number } | ClosedReset | 'unknown'> {
+      { proofs, language }: Visitor,
+      { revokeTokens = false }: { revokeTokens?: boolean } = {}
+    ): Promise<{ accountId: number; ended: number; revoked: number } | ClosedReset | 'unknown'> {
       const found = await findReset(store, db, token)
       if (!found || found.closed) return found?.closed ?? 'unknown'
       const { id: accountId, email } = found.account
       const hash = await turn('reset', () => passwords.hash(password))
       const notices = noticesFor(parts, { accountId, language }, [{ kind: 'password', address: email }])
+      let revoked = 0
       const first = async (tx: Db) => {
         if (!(await store.resets.use(tx, digest(token), Date.now()))) throw new CalledOff('used')
         for (const { id } of subjectsOf(found.account, proofs)) await store.loginFailures.forget(tx, id)
+        if (revokeTokens) revoked = await revokeAllTokens(store, tx, accountId)
       }
       try {
-        return { accountId, ended: await replacePassword(store, db, { accountId, hash, notices, first }) }
+        const ended = await replacePassword(store, db, { accountId, hash, notices, first })
+        return { accountId, ended, revoked }
       } catch (error) {
         if (!(error instanceof CalledOff)) throw error
         // The hash's salt is random: where it stands, an earlier try of this very request put it.
-        return (await store.accounts.findPassword(db, accountId)) === hash ? { accountId, ended: 0 } : 'used'
+        return (await store.accounts.findPassword(db, accountId)) === hash ? { accountId, ended: 0, revoked } : 'used'
       }
     },
 

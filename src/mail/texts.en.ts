@@ -15,7 +15,7 @@ export const mail: Texts<typeof pt> = {
     'The password of your account was changed on {time}. If it was you, there is nothing to do. If not, choose another one now:',
   'mail.password.button': 'Choose another password',
   'mail.password.after':
-    'As soon as you do, all devices are signed out of your account. Then see on the account’s page whether there are API tokens that are not yours.',
+    'As soon as you do, all devices are signed out of your account. You can revoke its API tokens in the same step.',
   'mail.email.subject': 'This is now the email of your account',
   'mail.email.text': 'Since {time} you sign in to your account with this email:',
   'mail.email.button': 'Open the list',

@@ -15,7 +15,7 @@ export const mail: Texts<typeof pt> = {
     'La contraseña de tu cuenta se cambió el {time}. Si has sido tú, no tienes que hacer nada. Si no, elige otra ahora mismo:',
   'mail.password.button': 'Elegir otra contraseña',
   'mail.password.after':
-    'En cuanto la elijas, todos los dispositivos salen de tu cuenta. Mira después, en la página de la cuenta, si hay tokens de la API que no son tuyos.',
+    'En cuanto la elijas, todos los dispositivos salen de tu cuenta. En el mismo paso puedes revocar los tokens de la API.',
   'mail.email.subject': 'Este es ahora el correo de tu cuenta',
   'mail.email.text': 'Desde el {time} entras en tu cuenta con este correo:',
   'mail.email.button': 'Abrir la lista',

@@ -12,7 +12,7 @@ export const mail = {
     'A palavra-passe da sua conta foi mudada em {time}. Se foi você, não tem de fazer nada. Se não foi, escolha já outra:',
   'mail.password.button': 'Escolher outra palavra-passe',
   'mail.password.after':
-    'Assim que a escolher, todos os aparelhos saem da sua conta. Veja depois, na página da conta, se há tokens da API que não são seus.',
+    'Assim que a escolher, todos os aparelhos saem da sua conta. No mesmo passo, pode revogar os tokens da API.',
   'mail.email.subject': 'Este é agora o e-mail da sua conta',
   'mail.email.text': 'Desde {time}, entra na sua conta com este e-mail:',
   'mail.email.button': 'Abrir a lista',

@@ -22,6 +22,13 @@ export type UsedToken = Omit<Token, 'name' | 'createdAt'> & { accountName: strin
 const isOne = (accountId: number, id: string) =>
   and(eq(tokens.id, id), eq(tokens.accountId, accountId), isNull(tokens.revokedAt))
 
+const isLive = (accountId: number, now: number) =>
+  and(
+    eq(tokens.accountId, accountId),
+    isNull(tokens.revokedAt),
+    or(isNull(tokens.expiresAt), gt(tokens.expiresAt, now))
+  )
+
 /** `tokens`: what programs act with, under a hash of each. */
 export const tokenStore = {
   /** Finds revoked and expired tokens too, so that the caller can say why they fail. */
@@ -49,13 +56,7 @@ export const tokenStore = {
     db
       .select(shown)
       .from(tokens)
-      .where(
-        and(
-          eq(tokens.accountId, accountId),
-          isNull(tokens.revokedAt),
-          or(isNull(tokens.expiresAt), gt(tokens.expiresAt, now))
-        )
-      )
+      .where(isLive(accountId, now))
       .orderBy(desc(tokens.createdAt), asc(tokens.id))
       .limit(limit),
 
@@ -82,6 +83,11 @@ export const tokenStore = {
   async revoke(db: Db, accountId: number, id: string, now: number, forgetAt: number): Promise<boolean> {
     const { affectedRows } = await db.update(tokens).set({ revokedAt: now, forgetAt }).where(isOne(accountId, id))
     return affectedRows > 0
+  },
+
+  /** Revokes the account's valid tokens and returns their number. */
+  async revokeAll(db: Db, accountId: number, now: number, forgetAt: number): Promise<number> {
+    return (await db.update(tokens).set({ revokedAt: now, forgetAt }).where(isLive(accountId, now))).affectedRows
   },
 
   /** Notes a use, unless one was noted since `before`. */

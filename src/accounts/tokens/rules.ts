@@ -2,7 +2,7 @@ import { randomInt } from 'node:crypto'
 import { crc32 } from 'node:zlib'
 import { digest, newKey } from '../../keys.ts'
 import type { Store } from '../../open-store.ts'
-import type { DbSession } from '../../store/db-session.ts'
+import type { Db, DbSession } from '../../store/db-session.ts'
 import { hasControl } from '../../text.ts'
 import type { UsedToken } from './queries.ts'
 import type { TokenScope } from './schema.ts'
@@ -117,6 +117,12 @@ export function tokenRules({ tokens, beginJob }: Store, warn: (error: unknown) =
       )
     }
   }
+}
+
+/** Revokes the account's valid tokens and returns their number. The caller retries it, or runs it in a transaction. */
+export function revokeAllTokens({ tokens }: Store, db: Db, accountId: number): Promise<number> {
+  const now = Date.now()
+  return tokens.revokeAll(db, accountId, now, now + REMEMBERED_MS)
 }
 
 const PREFIX = 'carrinho_'

@@ -3,7 +3,7 @@ import type { Accounts } from '../../accounts/accounts.ts'
 import type { ClosedReset } from '../../accounts/reset-links.ts'
 import { checkPasswordChoice, choiceForm, forgottenForm } from '../../accounts/schema.ts'
 import type { Config } from '../../config/config.ts'
-import { type RawForm, typed } from '../../fields.ts'
+import { type AnyForm, type RawForm, typed } from '../../fields.ts'
 import { fieldsOf } from '../../http/forms.ts'
 import { visitorOf } from '../../http/known-browser.ts'
 import { translateFor } from '../../http/language.ts'
@@ -14,6 +14,11 @@ import { logSecurity } from '../../http/security-log.ts'
 
 const FORGOTTEN = '/recuperar'
 const SENT = `${FORGOTTEN}?enviada=1`
+
+/** A checkbox. Without it, as from a client that does not know it, the tokens stay valid. */
+const REVOKE_TOKENS = 'revoke_tokens'
+/** The checkbox is listed as hidden, so that the page for resending the form keeps it. */
+const resetForm: AnyForm = { ...choiceForm, hidden: [REVOKE_TOKENS] }
 
 /** A new password for who has forgotten it: the page that sends a link, and the page that the link opens. */
 export async function resetPages(
@@ -66,25 +71,37 @@ export async function resetPages(
     pages.get(`${FORGOTTEN}/:token`, async (request, reply) => {
       const found = await accounts.findReset(request.db, tokenOf(request))
       if (!found || found.closed) return refuse(request, reply, found?.closed ?? 'unknown')
-      return respond(request, reply, { page: () => choose(request, reply, found.account.email, nothingWrong) })
+      return respond(request, reply, { page: () => choose(request, reply, found.account.email, true, nothingWrong) })
     })
 
-    const choose = (request: FastifyRequest, reply: FastifyReply, email: string, wrong: Wrong) =>
-      reply.page('reset', { closed: null, fields: choiceForm.fields, token: tokenOf(request), email, ...wrong })
+    const choose = (request: FastifyRequest, reply: FastifyReply, email: string, revokeTokens: boolean, wrong: Wrong) =>
+      reply.page('reset', {
+        closed: null,
+        fields: choiceForm.fields,
+        token: tokenOf(request),
+        email,
+        revokeTokens,
+        ...wrong
+      })
 
-    pages.post(`${FORGOTTEN}/:token`, { config: { form: choiceForm } }, async (request, reply) => {
+    pages.post(`${FORGOTTEN}/:token`, { config: { form: resetForm } }, async (request, reply) => {
       const token = tokenOf(request)
       const found = await accounts.findReset(request.db, token)
       if (!found || found.closed) return refuse(request, reply, found?.closed ?? 'unknown')
-      const checked = checkPasswordChoice(fieldsOf(request), found.account)
+      const fields = fieldsOf(request)
+      const revokeTokens = typed(fields, REVOKE_TOKENS) === '1'
+      const checked = checkPasswordChoice(fields, found.account)
       if (!checked.ok) {
-        const page = (wrong: Wrong) => choose(request, reply, found.account.email, wrong)
+        const page = (wrong: Wrong) => choose(request, reply, found.account.email, revokeTokens, wrong)
         return respond(request, reply, { status: 400, error: 'reset', errors: checked.errors, page })
       }
-      const result = await accounts.reset(request.db, token, checked.value, visitorOf(request))
+      const result = await accounts.reset(request.db, token, checked.value, visitorOf(request), { revokeTokens })
       if (typeof result === 'string') return refuse(request, reply, result)
-      logSecurity(request, 'password.reset', { account: result.accountId, ended: result.ended })
-      return respond(request, reply, { goTo: '/login', flash: { kind: 'success', key: 'flash.passwordReset' } })
+      const { accountId: account, ended, revoked } = result
+      logSecurity(request, 'password.reset', { account, ended })
+      if (revoked > 0) logSecurity(request, 'token.revoked', { account, ended: revoked })
+      const key = revoked > 0 ? 'flash.passwordResetTokens' : 'flash.passwordReset'
+      return respond(request, reply, { goTo: '/login', flash: { kind: 'success', key, params: { count: revoked } } })
     })
   })
 }

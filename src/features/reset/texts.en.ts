@@ -15,10 +15,16 @@ export const reset: Texts<typeof pt> = {
   'forgotten.again': 'Ask for another link',
   'reset.title': 'Choose a new password',
   'reset.text': 'For the account of {email}. You will have to sign in again on your devices.',
+  'reset.revokeTokens': 'Revoke the API tokens',
+  'reset.revokeTokens.hint': 'Any programs that use your account lose access until you give them a new token.',
   'reset.submit': 'Save the password',
   'reset.used':
     'It has been used, or the password has been changed since. Sign in with the new password, or ask for another link.',
   'reset.expired': 'It has expired: it works for an hour. Ask for another one and open it as soon as it arrives.',
   'reset.unknown': 'It is incomplete, or an old one. Open it again from the email, or ask for another one.',
-  'flash.passwordReset': 'The password has been changed. Sign in with the new one.'
+  'flash.passwordReset': 'The password has been changed. Sign in with the new one.',
+  'flash.passwordResetTokens': {
+    one: 'The password has been changed and {count} API token has been revoked. Sign in with the new password.',
+    other: 'The password has been changed and {count} API tokens have been revoked. Sign in with the new password.'
+  }
 }

@@ -15,10 +15,16 @@ export const reset: Texts<typeof pt> = {
   'forgotten.again': 'Pedir otro enlace',
   'reset.title': 'Elige una contraseña nueva',
   'reset.text': 'Para la cuenta de {email}. En los dispositivos conectados tendrás que entrar otra vez.',
+  'reset.revokeTokens': 'Revocar los tokens de la API',
+  'reset.revokeTokens.hint': 'Los programas que usen tu cuenta perderán el acceso hasta que les des un token nuevo.',
   'reset.submit': 'Guardar la contraseña',
   'reset.used':
     'Ya se ha usado, o la contraseña ha cambiado entretanto. Entra con la contraseña nueva o pide otro enlace.',
   'reset.expired': 'Ha caducado: sirve durante una hora. Pide otro y ábrelo en cuanto llegue.',
   'reset.unknown': 'No está completo, o ya es antiguo. Ábrelo otra vez desde el correo o pide otro.',
-  'flash.passwordReset': 'La contraseña se ha cambiado. Entra con la nueva.'
+  'flash.passwordReset': 'La contraseña se ha cambiado. Entra con la nueva.',
+  'flash.passwordResetTokens': {
+    one: 'La contraseña se ha cambiado y se ha revocado {count} token de la API. Entra con la contraseña nueva.',
+    other: 'La contraseña se ha cambiado y se han revocado {count} tokens de la API. Entra con la contraseña nueva.'
+  }
 }

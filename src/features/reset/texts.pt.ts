@@ -13,10 +13,17 @@ export const reset = {
   'forgotten.again': 'Pedir outra ligação',
   'reset.title': 'Escolha uma palavra-passe nova',
   'reset.text': 'Para a conta de {email}. Nos aparelhos ligados à conta, tem de entrar outra vez.',
+  'reset.revokeTokens': 'Revogar os tokens da API',
+  'reset.revokeTokens.hint':
+    'Os programas que usam a sua conta, se os houver, deixam de entrar até lhes dar um token novo.',
   'reset.submit': 'Guardar a palavra-passe',
   'reset.used':
     'Já foi usada, ou a palavra-passe mudou entretanto. Entre com a palavra-passe nova, ou peça outra ligação.',
   'reset.expired': 'Passou do prazo: serve durante uma hora. Peça outra e abra-a logo que chegue.',
   'reset.unknown': 'Não está completa, ou já é antiga. Abra-a outra vez a partir do e-mail, ou peça outra.',
-  'flash.passwordReset': 'A palavra-passe foi mudada. Entre com a nova.'
+  'flash.passwordReset': 'A palavra-passe foi mudada. Entre com a nova.',
+  'flash.passwordResetTokens': {
+    one: 'A palavra-passe foi mudada e {count} token da API foi revogado. Entre com a palavra-passe nova.',
+    other: 'A palavra-passe foi mudada e {count} tokens da API foram revogados. Entre com a palavra-passe nova.'
+  }
 } as const

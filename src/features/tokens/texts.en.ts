@@ -19,6 +19,8 @@ export const tokens: Texts<typeof pt> = {
   'tokens.days': { one: '{count} day', other: '{count} days' },
   'tokens.revoke': 'Revoke',
   'tokens.revokeOne': 'Revoke the token “{name}”',
+  'tokens.keptByPasswordChange': 'Changing the password does not revoke your API tokens.',
+  'tokens.review': 'Review the tokens',
   'tokens.new': 'Create a token',
   'tokens.submit': 'Create token',
   'tokens.hint.name': 'The name of the program, or of the device it is on.',

@@ -19,6 +19,8 @@ export const tokens: Texts<typeof pt> = {
   'tokens.days': { one: '{count} día', other: '{count} días' },
   'tokens.revoke': 'Revocar',
   'tokens.revokeOne': 'Revocar el token «{name}»',
+  'tokens.keptByPasswordChange': 'Cambiar la contraseña no revoca los tokens de la API.',
+  'tokens.review': 'Revisar los tokens',
   'tokens.new': 'Crear un token',
   'tokens.submit': 'Crear token',
   'tokens.hint.name': 'El nombre del programa, o del dispositivo en el que está.',

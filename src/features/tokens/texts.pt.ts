@@ -16,6 +16,8 @@ export const tokens = {
   'tokens.days': { one: '{count} dia', other: '{count} dias' },
   'tokens.revoke': 'Revogar',
   'tokens.revokeOne': 'Revogar o token «{name}»',
+  'tokens.keptByPasswordChange': 'Mudar a palavra-passe não revoga os tokens da API.',
+  'tokens.review': 'Rever os tokens',
   'tokens.new': 'Criar um token',
   'tokens.submit': 'Criar token',
   'tokens.hint.name': 'O nome do programa, ou do aparelho em que está.',

@@ -1,0 +1,92 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { siteWithMail } from '../helper/mailbox.ts'
+import {
+  Client,
+  cli,
+  findInput,
+  forEachEngine,
+  newAccount,
+  ownProcess,
+  Program,
+  type Scope,
+  signedIn,
+  tokenFor,
+  visibleText
+} from '../helper.ts'
+
+const NEXT = 'uma frase nova e comprida'
+const CHOICE = { new_password: NEXT, new_password_again: NEXT }
+
+forEachEngine('revoking all API tokens', engine => {
+  const site = siteWithMail(engine)
+
+  /** An account with a read and a write token. `statuses` are those of an API request with each. */
+  const withTokens = async (t: Scope) => {
+    const { email } = (await signedIn(t, site.server)).account
+    const tokens = [await tokenFor(site, email, 'read'), await tokenFor(site, email, 'write')]
+    const statuses = () =>
+      Promise.all(tokens.map(async token => (await new Program(site.server, token).get('/lists')).status))
+    return { email, statuses }
+  }
+  const openResetPage = async (t: Scope, email: string) => {
+    const client = new Client(t, site.server)
+    await client.get('/recuperar')
+    await client.post('/recuperar', { email })
+    const link = await site.mailbox.resetLink(email)
+    await client.get(link)
+    return { client, link }
+  }
+  const isSelected = (page: string) => findInput(page, 'revoke_tokens')?.checked !== undefined
+
+  test('a password reset revokes the tokens of its account by default, and no others', async t => {
+    const [ana, rui] = [await withTokens(t), await withTokens(t)]
+    const { client, link } = await openResetPage(t, ana.email)
+    assert.ok(isSelected(client.page))
+    const revoke_tokens = findInput(client.page, 'revoke_tokens')?.value ?? ''
+    assert.equal((await client.post(link, { ...CHOICE, revoke_tokens })).status, 303)
+    assert.deepEqual(await ana.statuses(), [401, 401])
+    assert.deepEqual(await rui.statuses(), [200, 200])
+    assert.match(visibleText((await client.get('/login')).text), /2 tokens da API foram revogados/)
+    assert.match(site.server.logs.join('\n'), /"event":"token.revoked".*"ended":2/)
+  })
+
+  test('a reset without the field keeps the tokens, and a rejected form keeps the choice and revokes nothing', async t => {
+    const ana = await withTokens(t)
+    const { client, link } = await openResetPage(t, ana.email)
+    const mistyped = { ...CHOICE, new_password_again: 'outra' }
+    assert.ok(isSelected((await client.post(link, { ...mistyped, revoke_tokens: '1' })).text))
+    assert.ok(!isSelected((await client.post(link, mistyped)).text))
+
+    const expired = await client.post(link, { ...CHOICE, revoke_tokens: '1', csrf_token: 'expired' })
+    assert.equal(expired.status, 403)
+    assert.equal(findInput(expired.text, 'revoke_tokens')?.value, '1')
+
+    await client.get(link)
+    assert.equal((await client.post(link, CHOICE)).status, 303)
+    assert.equal((await client.post(link, { ...CHOICE, revoke_tokens: '1' })).status, 410)
+    assert.deepEqual(await ana.statuses(), [200, 200])
+  })
+
+  test('carrinho token revoke revokes the tokens of one account, and counts them', ownProcess, async t => {
+    const [ana, rui] = [await withTokens(t), await withTokens(t)]
+    const revoke = (email: string) => cli(['token', 'revoke', email], site.database.env)
+    for (const count of [2, 0]) {
+      const { code, stdout, stderr } = await revoke(ana.email.toUpperCase())
+      assert.deepEqual([code, stdout], [0, `revoked ${count} token(s)\n`], stderr)
+    }
+    assert.deepEqual(await ana.statuses(), [401, 401])
+    assert.deepEqual(await rui.statuses(), [200, 200])
+    const unknown = await revoke(newAccount().email)
+    assert.deepEqual([unknown.code, unknown.stdout], [1, ''])
+    assert.match(unknown.stderr, /there is no account/)
+  })
+
+  test('carrinho user passwd keeps the tokens, and says how to revoke them', ownProcess, async t => {
+    const ana = await withTokens(t)
+    const { code, stderr } = await cli(['user', 'passwd', ana.email, '--password-stdin'], site.database.env, NEXT)
+    assert.equal(code, 0, stderr)
+    assert.match(stderr, /2 API token\(s\).*carrinho token revoke/)
+    assert.deepEqual(await ana.statuses(), [200, 200])
+  })
+})
