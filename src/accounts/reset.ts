@@ -76,6 +76,8 @@ export function resetRules(parts: AccountParts) {
       }
       try {
         const ended = await replacePassword(store, db, { accountId, hash, notices, first })
+        // Until the commit, the old password could still create a token.
+        if (revokeTokens) revoked += await db.repeatable(() => revokeAllTokens(store, db, accountId))
         return { accountId, ended, revoked }
       } catch (error) {
         if (!(error instanceof CalledOff)) throw error

@@ -6,6 +6,7 @@ import {
   cli,
   findInput,
   forEachEngine,
+  idOf,
   newAccount,
   ownProcess,
   Program,
@@ -67,6 +68,42 @@ forEachEngine('revoking all API tokens', engine => {
     assert.equal((await client.post(link, { ...CHOICE, revoke_tokens: '1' })).status, 410)
     assert.deepEqual(await ana.statuses(), [200, 200])
   })
+
+  // SQLite triggers make the other request's write happen at the worst moment.
+  if (engine === 'sqlite') {
+    const withTrigger = async (t: Scope, trigger: string) => {
+      await site.database.query(`create trigger concurrent ${trigger}`)
+      t.after(() => site.database.query('drop trigger concurrent'))
+    }
+    const listValid = (id: number) =>
+      site.database.query(`select id from tokens where account_id = ${id} and revoked_at is null`)
+
+    test('a token is refused if the password is replaced while the token is being created', async t => {
+      const ana = await signedIn(t, site.server)
+      const id = await idOf(site.database, ana.account.email)
+      await withTrigger(
+        t,
+        `before insert on tokens begin update clientes set password = '!' where id_cliente = ${id}; end`
+      )
+      await ana.get('/conta/tokens')
+      const form = { name: 'Telefone', scope: 'write', days: '0', password: ana.account.password }
+      const { text } = await ana.post('/conta/tokens', form)
+      assert.doesNotMatch(text, /carrinho_[\dA-Za-z]{38}/)
+      assert.deepEqual(await listValid(id), [])
+    })
+
+    test('a reset revokes a token that is created just before its transaction commits', async t => {
+      const { email } = await withTokens(t)
+      const id = await idOf(site.database, email)
+      const { client, link } = await openResetPage(t, email)
+      await withTrigger(
+        t,
+        `after delete on sessions begin update tokens set revoked_at = null where account_id = ${id}; end`
+      )
+      assert.equal((await client.post(link, { ...CHOICE, revoke_tokens: '1' })).status, 303)
+      assert.deepEqual(await listValid(id), [])
+    })
+  }
 
   test('carrinho token revoke revokes the tokens of one account, and counts them', ownProcess, async t => {
     const [ana, rui] = [await withTokens(t), await withTokens(t)]

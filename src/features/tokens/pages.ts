@@ -59,6 +59,14 @@ export function tokensPage(app: FastifyInstance, { tokens, accounts }: { tokens:
       form.operation = ''
       return refuseForm(request, reply, 'reused', { page, key: 'tokens.again' })
     }
+    // A password reset during the first check could not revoke this token, which did not exist yet.
+    db.lookAfresh()
+    const reconfirmed = await accounts.confirm(db, account.id, current)
+    if (reconfirmed !== 'right') {
+      await tokens.revoke(db, account.id, made.id)
+      form.operation = ''
+      return refusePassword(request, reply, reconfirmed, { error: 'account', page })
+    }
     logSecurity(request, 'token.made', { token: made.id, scope })
     // The only page that shows it: no redirect, which would have to carry it along.
     return respond(request, reply, {
