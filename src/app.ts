@@ -285,7 +285,7 @@ export async function buildApp({
         hasMail: config.mail !== undefined
       })
       if (openId) openIdAccountPage(members, { ...openId, accounts })
-      tokensPage(members, { tokens, accounts })
+      tokensPage(members, { config, tokens, accounts })
       searchPage(members, { search: searchRules(store) })
       accountDataPages(members, { accounts, data: accountDataRules(store) })
     })

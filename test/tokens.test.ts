@@ -1,8 +1,11 @@
 import assert from 'node:assert/strict'
+import { randomBytes } from 'node:crypto'
 import { describe, test } from 'node:test'
-import { isWholeToken, newToken } from '../src/accounts/tokens/rules.ts'
+import { isWholeToken, SECRET_BYTES, tokenFrom } from '../src/accounts/tokens/rules.ts'
 import { cases } from './helper/fast.ts'
 import { fc } from './helper/fast-check.ts'
+
+const newToken = () => tokenFrom(randomBytes(SECRET_BYTES))
 
 describe('a token', () => {
   test('is never made twice, and has at least 160 random bits', () => {

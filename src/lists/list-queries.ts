@@ -14,6 +14,7 @@ import {
   sql
 } from 'drizzle-orm'
 import { type Db, padded } from '../store/db.ts'
+import { lockAccount } from '../store/lock-account.ts'
 import { accounts, items, lists, type MemberRole, members } from '../store/tables.ts'
 import { isList, type ListRef, placeOfItems } from './access.ts'
 import { type ListRow, type OpenList, withPlace } from './rows.ts'
@@ -26,9 +27,6 @@ export interface CountedList extends ListRow {
 
 const isRemoved = (accountId: number, id: number) =>
   and(eq(lists.id, id), eq(lists.ownerId, accountId), isNotNull(lists.removedAt))
-
-const lockAccount = (tx: Db, accountId: number) =>
-  tx.forUpdate(tx.select({ id: accounts.id }).from(accounts).where(eq(accounts.id, accountId)))
 
 /** Queries of `lists`. rows.ts has those that change an open list. */
 export const listStore = {

@@ -224,7 +224,10 @@ export const sessions = table('sessions', {
   address: text('address').notNull()
 })
 
-/** One row a failed login and subject: rows are only added, so that servers never collide on a counter. */
+/**
+ * One row a failed login and subject: rows are only added, so that servers never collide on a counter. The table also holds the slots of
+ * the mail limit (mail/rate-limit.ts), which are updated in place.
+ */
 export const loginFailures = table('login_failures', {
   id: text('id').notNull(),
   /** Digest of an account's e-mail or of an address. */

@@ -4,7 +4,7 @@ import { createList, type Person, postRole, share, siteWithPeople, versionIn } f
 import { anyVersion, assertProblem, forEachEngine, itemIn, listIn } from '../helper.ts'
 
 forEachEngine('ids in the API', engine => {
-  const { site, person, items, changesSince } = siteWithPeople(engine)
+  const { person, items, changesSince } = siteWithPeople(engine)
 
   const add = async ({ program }: Person, list: string, name: string) =>
     itemIn(await program.post(`/lists/${list}/items`, { id: 'milk', name }))

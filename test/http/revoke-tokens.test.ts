@@ -69,6 +69,13 @@ forEachEngine('revoking all API tokens', engine => {
     assert.deepEqual(await ana.statuses(), [200, 200])
   })
 
+  test('the form for changing the password says that tokens stay valid, if there are any', async t => {
+    const ana = await signedIn(t, site.server)
+    assert.doesNotMatch((await ana.get('/conta')).text, /não revoga os tokens/)
+    await tokenFor(site, ana.account.email)
+    assert.match((await ana.get('/conta')).text, /não revoga os tokens/)
+  })
+
   // SQLite triggers make the other request's write happen at the worst moment.
   if (engine === 'sqlite') {
     const withTrigger = async (t: Scope, trigger: string) => {

@@ -1,8 +1,12 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { test } from 'node:test'
+import { tokenRules } from '../../src/accounts/tokens/rules.ts'
+import { readConfig } from '../../src/config/config.ts'
 import { translator } from '../../src/i18n/index.ts'
 import { digest } from '../../src/keys.ts'
+import { openStore } from '../../src/open-store.ts'
+import { noEvents } from '../../src/store/events.ts'
 import {
   Client,
   cli,
@@ -12,6 +16,7 @@ import {
   freshDatabase,
   newAccount,
   ownProcess,
+  sessionSecret,
   sharedSite,
   signedIn,
   startServer,
@@ -60,15 +65,14 @@ forEachEngine('tokens on the account page', engine => {
     )
   })
 
-  test('the form sent again makes no second one, and shows one that counts', async t => {
+  test('the form sent again makes no second one, and shows the same token', async t => {
     const client = await signedIn(t, site.server)
     await client.get(PAGE)
     const sent = form(client)
     const first = shownIn((await client.post(PAGE, sent)).text) ?? ''
     const again = shownIn((await client.post(PAGE, sent)).text) ?? ''
     assert.notEqual(again, '')
-    assert.notEqual(again, first)
-    assert.equal((await rowsOf(first)).length, 0)
+    assert.equal(again, first)
     assert.equal((await rowsOf(again)).length, 1)
     await site.database.query(`update tokens set last_used_at = 1 where token_hash = '${digest(again)}'`)
     const used = await client.post(PAGE, sent)
@@ -117,6 +121,14 @@ forEachEngine('tokens on the account page', engine => {
     const refused = await client.post(PAGE, form(client))
     assert.equal(refused.status, 409)
     assert.match(visibleText(refused.text), /50/)
+
+    await site.database.query(`delete from tokens where id = '1-${row?.account_id}'`)
+    const store = await openStore(readConfig({ ...site.database.env, SESSION_SECRET: sessionSecret }), noEvents)
+    t.after(() => store.dialect.close(0))
+    const create = () =>
+      tokenRules(store).make(store.begin(60_000), Number(row?.account_id), { name: 'x', scope: 'read', days: 0 })
+    const results = await Promise.all(Array.from({ length: 5 }, create))
+    assert.equal(results.filter(result => result !== 'full').length, 1, 'simultaneous requests do not exceed the limit')
   })
 
   test('is revoked there, by its owner alone', async t => {

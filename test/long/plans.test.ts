@@ -280,9 +280,9 @@ async function askAll(store: Store): Promise<string[]> {
   await tokens.findByHash(db, hash)
   await tokens.listLive(db, id, now, 10)
   await tokens.add(db, { ...token, ...never, createdAt: now, forgetAt: now })
-  await tokens.replaceUnused(db, token, now - 1)
   await tokens.touch(db, 'a', now, now)
   await tokens.revoke(db, id, 'a', now, now)
+  await tokens.revokeAll(db, id, now, now)
 
   await openIdLogins.findAccount(db, hash)
   await openIdLogins.isJoined(db, id)
@@ -296,7 +296,11 @@ async function askAll(store: Store): Promise<string[]> {
   await mails.add(db, { ...mail, dueAt: now, tries: 0 })
   await mails.due(db, now, 10)
   await mails.putOff(db, { ...mail, dueAt: now, tries: 0 }, { dueAt: now + 1, tries: 1 })
+  await mails.listUntried(db, mail, 10)
   await mails.remove(db, 'a')
+  const slot = { id: 'a', mailId: 'a', takenAt: now }
+  await mails.findSlots(db, ['a', 'b', 'c'])
+  await mails.takeSlot(db, slot, slot)
 
   await db.transaction(async tx => {
     const refs = [

@@ -65,20 +65,6 @@ export const tokenStore = {
     await db.insert(tokens).values(token)
   },
 
-  /** Gives a new secret to an unused token that was made after `since`. False if there is none. */
-  async replaceUnused(
-    db: Db,
-    { id, accountId, hash, name, scope }: Pick<TokenRow, 'id' | 'accountId' | 'hash' | 'name' | 'scope'>,
-    since: number
-  ): Promise<boolean> {
-    const isSame = and(eq(tokens.name, name), eq(tokens.scope, scope), gt(tokens.createdAt, since))
-    const { affectedRows } = await db
-      .update(tokens)
-      .set({ hash })
-      .where(and(isOne(accountId, id), isSame, isNull(tokens.lastUsedAt)))
-    return affectedRows > 0
-  },
-
   /** False if the account has no such token, or it was revoked before. */
   async revoke(db: Db, accountId: number, id: string, now: number, forgetAt: number): Promise<boolean> {
     const { affectedRows } = await db.update(tokens).set({ revokedAt: now, forgetAt }).where(isOne(accountId, id))

@@ -1,8 +1,9 @@
-import { randomInt } from 'node:crypto'
+import { randomBytes } from 'node:crypto'
 import { crc32 } from 'node:zlib'
-import { digest, newKey } from '../../keys.ts'
+import { deriveSecrets, digest, newKey } from '../../keys.ts'
 import type { Store } from '../../open-store.ts'
 import type { Db, DbSession } from '../../store/db-session.ts'
+import { lockAccount } from '../../store/lock-account.ts'
 import { hasControl } from '../../text.ts'
 import type { UsedToken } from './queries.ts'
 import type { TokenScope } from './schema.ts'
@@ -25,6 +26,12 @@ interface NewToken {
   scope: TokenScope
   /** 0: it does not end by itself. */
   days: number
+}
+
+/** The idempotency key of the form that creates a token, and the site's secrets. */
+interface Form {
+  operation: string
+  secrets: readonly string[]
 }
 
 /** Whom a program acts for, and how far. */
@@ -51,44 +58,47 @@ export function tokenRules({ tokens, beginJob }: Store, warn: (error: unknown) =
 
   return {
     /**
-     * The token itself, which is shown now and never again. The same operation again gives the same token another secret,
-     * as the one before may never have arrived; `used` when it did.
+     * Creates a token, of which only a hash is stored. The token of a form is derived from its key, so a reload or a retry shows the
+     * same one again; `used` if that is in use by now, or no longer new.
      */
     async make(
       db: DbSession,
       accountId: number,
       { name, scope, days }: NewToken,
-      operation: string = newKey()
+      { operation, secrets }: Form = { operation: newKey(), secrets: [randomBytes(32).toString('hex')] }
     ): Promise<{ token: string; id: string } | 'full' | 'used'> {
       const now = Date.now()
-      const live = await tokens.listLive(db, accountId, now, MAX_TOKENS)
-      const id = /^[\w-]{22,43}$/.test(operation) ? operation : digest(operation)
-      if (live.length >= MAX_TOKENS && !live.some(it => it.id === id)) return 'full'
-      const token = newToken()
+      const id = digest('token', accountId, operation)
+      const tokensAt = (createdAt: number) =>
+        deriveSecrets('token', secrets, digest(accountId, operation, name, scope, createdAt), SECRET_BYTES).map(
+          tokenFrom
+        )
       const expiresAt = days === 0 ? null : now + days * DAY_MS
-      const row = {
-        id,
-        accountId,
-        hash: digest(token),
-        name,
-        scope,
-        createdAt: now,
-        expiresAt,
-        revokedAt: null,
-        lastUsedAt: null,
-        forgetAt: expiresAt === null ? NEVER : expiresAt + REMEMBERED_MS
-      }
-      const isMade = await db.repeatable(async maybeDone => {
-        try {
-          await tokens.add(db, row)
-          return true
-        } catch (error) {
-          if (!db.isDuplicate(error)) throw error
-          if (maybeDone && (await tokens.findByHash(db, row.hash))) return true
-          return tokens.replaceUnused(db, row, now - SHOWN_AGAIN_MS)
+      const unit = async (tx: Db): Promise<{ token: string; id: string } | 'full' | 'used'> => {
+        await lockAccount(tx, accountId)
+        const live = await tokens.listLive(tx, accountId, now, MAX_TOKENS)
+        const earlier = live.find(it => it.id === id)
+        if (earlier) {
+          if (earlier.lastUsedAt !== null || earlier.createdAt <= now - SHOWN_AGAIN_MS) return 'used'
+          for (const token of tokensAt(earlier.createdAt))
+            if (await tokens.findByHash(tx, digest(token))) return { token, id }
+          return 'used'
         }
-      })
-      return isMade ? { token, id } : 'used'
+        if (live.length >= MAX_TOKENS) return 'full'
+        const [token] = tokensAt(now) as [string]
+        await tokens.add(tx, {
+          ...{ id, accountId, hash: digest(token), name, scope, createdAt: now, expiresAt },
+          ...{ revokedAt: null, lastUsedAt: null, forgetAt: expiresAt === null ? NEVER : expiresAt + REMEMBERED_MS }
+        })
+        return { token, id }
+      }
+      try {
+        return await db.repeatable(() => db.transaction(unit))
+      } catch (error) {
+        // The form's token was revoked or has expired.
+        if (db.isDuplicate(error)) return 'used'
+        throw error
+      }
     },
 
     /** Whose token this is, if it counts. */
@@ -129,11 +139,16 @@ const PREFIX = 'carrinho_'
 const ALPHABET = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz'
 /** 190 bits. */
 const SECRET_LENGTH = 32
+/** Four for each character, so that all characters are equally likely. */
+export const SECRET_BYTES = 4 * SECRET_LENGTH
 const CHECKSUM_LENGTH = 6
 
-/** A new token: a prefix by which people and scanners know it, the secret, and a checksum by which a mistyped one is known. */
-export function newToken(): string {
-  const secret = Array.from({ length: SECRET_LENGTH }, () => ALPHABET[randomInt(ALPHABET.length)]).join('')
+/** Makes a token of secret bytes: a prefix by which people and scanners know it, the secret, and a checksum against typos. */
+export function tokenFrom(bytes: Buffer): string {
+  const secret = Array.from(
+    { length: SECRET_LENGTH },
+    (_, n) => ALPHABET[bytes.readUInt32BE(4 * n) % ALPHABET.length]
+  ).join('')
   return PREFIX + secret + checksum(secret)
 }
 

@@ -2,6 +2,7 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { Accounts } from '../../accounts/accounts.ts'
 import type { Tokens } from '../../accounts/tokens/rules.ts'
 import { isScope, revokeForm, scopes, TERMS, tokenForm } from '../../accounts/tokens/schema.ts'
+import type { Config } from '../../config/config.ts'
 import { typed } from '../../fields.ts'
 import { refuseForm } from '../../http/actions.ts'
 import { fieldsOf } from '../../http/forms.ts'
@@ -13,7 +14,13 @@ import { newKey } from '../../keys.ts'
 
 const PAGE = '/conta/tokens'
 
-export function tokensPage(app: FastifyInstance, { tokens, accounts }: { tokens: Tokens; accounts: Accounts }): void {
+interface Parts {
+  config: Config
+  tokens: Tokens
+  accounts: Accounts
+}
+
+export function tokensPage(app: FastifyInstance, { config, tokens, accounts }: Parts): void {
   const show = async (
     request: FastifyRequest,
     reply: FastifyReply,
@@ -53,7 +60,12 @@ export function tokensPage(app: FastifyInstance, { tokens, accounts }: { tokens:
     const confirmed = await accounts.confirm(db, account.id, current)
     if (confirmed !== 'right') return refusePassword(request, reply, confirmed, { error: 'account', page })
 
-    const made = await tokens.make(db, account.id, { name, scope, days }, form.operation || undefined)
+    const made = await tokens.make(
+      db,
+      account.id,
+      { name, scope, days },
+      { operation: form.operation || newKey(), secrets: config.sessionSecrets }
+    )
     if (made === 'full') return refuseForm(request, reply, 'tooManyTokens', { page })
     if (made === 'used') {
       form.operation = ''

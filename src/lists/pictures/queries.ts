@@ -1,6 +1,7 @@
 import { and, asc, eq, exists, gt, gte, inArray, isNull, like, lt, or, type SQL } from 'drizzle-orm'
 import { chunks, type Db, padded } from '../../store/db.ts'
-import { accounts, changes, fileFolders, items, lists, pictures } from '../../store/tables.ts'
+import { lockAccount } from '../../store/lock-account.ts'
+import { changes, fileFolders, items, lists, pictures } from '../../store/tables.ts'
 import { isList, type ListRef, placeOfItems } from '../access.ts'
 import { KEEP_UNNAMED_MS, MAX_OF_ITEM } from './hashes.ts'
 
@@ -77,7 +78,7 @@ export const pictureStore = {
     accountId: number,
     { addedBy, at, limit }: { addedBy: number; at: number; limit: number }
   ): Promise<Set<string>> {
-    await tx.forUpdate(tx.select({ id: accounts.id }).from(accounts).where(eq(accounts.id, accountId)))
+    await lockAccount(tx, accountId)
     const since = at - KEEP_UNNAMED_MS
     const isKeptFromOthers = and(lt(pictures.addedAt, since), isNull(pictures.unnamedSince))
     const isOwn = or(isNull(pictures.addedBy), eq(pictures.addedBy, addedBy), isKeptFromOthers)
