@@ -54,7 +54,7 @@ export function openIdProvider({ issuer, clientId, clientSecret }: OpenId, redir
     const authenticate: Client.ClientAuth = (server, ...rest) => {
       const methods = server.token_endpoint_auth_methods_supported ?? ['client_secret_basic']
       const isBasic = methods.includes('client_secret_basic')
-      return (isBasic ? client.ClientSecretBasic : client.ClientSecretPost)(clientSecret)(server, ...rest)
+      return (isBasic ? createBasicAuth : client.ClientSecretPost)(clientSecret)(server, ...rest)
     }
     return client.discovery(new URL(issuer), clientId, clientSecret, authenticate, {
       timeout: PATIENCE_S,
@@ -131,6 +131,21 @@ export function openIdProvider({ issuer, clientId, clientSecret }: OpenId, redir
       })
   }
 }
+
+/**
+ * Encodes the credentials as RFC 6749 requires, but leaves the unreserved `-._~` alone. The library escapes those too, which
+ * fails at providers that do not decode the credentials, such as Google.
+ */
+const createBasicAuth =
+  (clientSecret: string): Client.ClientAuth =>
+  (_server, { client_id }, _body, headers) => {
+    headers.set('authorization', `Basic ${btoa(`${formEncode(client_id)}:${formEncode(clientSecret)}`)}`)
+  }
+
+const formEncode = (text: string): string =>
+  encodeURIComponent(text)
+    .replace(/[!'()*]/g, character => `%${character.charCodeAt(0).toString(16).toUpperCase()}`)
+    .replaceAll('%20', '+')
 
 /** Stops waiting after `PATIENCE_S`. The work goes on, and the next request may use its result. @throws ProviderError */
 async function inTime<R>(work: () => Promise<R>): Promise<R> {
