@@ -31,7 +31,7 @@ export class ProviderError extends Error {
   readonly outcome: NotSignedIn
 
   constructor(outcome: NotSignedIn, cause: unknown) {
-    super(describe(cause))
+    super(describe(cause) + describeIssuerMismatch(cause))
     this.outcome = outcome
   }
 }
@@ -179,4 +179,23 @@ function describe(error: unknown): string {
   const { code, error: said, message, cause } = error as Record<string, unknown>
   const own = [code, said, message].filter(part => typeof part === 'string').join(': ')
   return (cause instanceof Error ? `${own}: ${describe(cause)}` : own).slice(0, 300)
+}
+
+/** The `cause` that the library attaches to a failed comparison. */
+interface Comparison {
+  expected?: unknown
+  attribute?: string
+  claim?: string
+  body?: { issuer?: unknown }
+  claims?: { iss?: unknown }
+  parameters?: URLSearchParams
+  cause?: Comparison
+}
+
+/** Names both URLs if the discovery document, the callback or the ID token has an unexpected issuer. Empty otherwise. */
+function describeIssuerMismatch(error: unknown): string {
+  const { expected, attribute, claim, body, claims, parameters, cause } = error as Comparison
+  if (typeof expected !== 'string') return cause ? describeIssuerMismatch(cause) : ''
+  const actual = attribute === 'issuer' ? body?.issuer : claim === 'iss' ? claims?.iss : parameters?.get('iss')
+  return actual && actual !== expected ? `: expected issuer ${expected}, got ${String(actual).slice(0, 200)}` : ''
 }
