@@ -1,6 +1,7 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { Accounts } from '../../accounts/accounts.ts'
 import { checkPasswordChoice, choiceForm, confirmationForm } from '../../accounts/schema.ts'
+import { type RawForm, typed } from '../../fields.ts'
 import { fieldsOf } from '../../http/forms.ts'
 import { rememberBrowser, visitorOf } from '../../http/known-browser.ts'
 import { getAccount } from '../../http/members.ts'
@@ -8,14 +9,14 @@ import { refusePassword } from '../../http/refused-attempts.ts'
 import { nothingWrong, respond, type Wrong } from '../../http/respond.ts'
 import { logSecurity } from '../../http/security-log.ts'
 import { sessionHere, signIn } from '../../http/session.ts'
-import { ACCOUNT_PAGE, type OpenIdParts, sendToProvider } from './visit.ts'
+import { ACCOUNT_PAGE, type OpenIdParts, sendToProvider, UNCONFIRMED } from './visit.ts'
 
 /** Whether somebody's account is joined to the provider; and its first password, where it was made by that. */
 export function openIdAccountPage(
   members: FastifyInstance,
   { accounts, ...parts }: OpenIdParts & { accounts: Accounts }
 ): void {
-  const { cookie, name } = parts
+  const { cookie, name, hasMail } = parts
 
   /** Whether they have just shown the provider who they are, in this session. */
   const mayChoose = (request: FastifyRequest): boolean => {
@@ -29,6 +30,8 @@ export function openIdAccountPage(
       isJoined: await accounts.isJoinedToOpenId(request.db, id),
       lacksPassword: !(await accounts.hasPassword(request.db, id)),
       mayChoose: mayChoose(request),
+      needsResetLink: typed(request.query as RawForm, UNCONFIRMED) !== '',
+      hasMail,
       choice: choiceForm.fields,
       fields: confirmationForm.fields,
       ...wrong

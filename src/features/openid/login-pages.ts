@@ -16,7 +16,16 @@ import { signIn } from '../../http/session.ts'
 import type { signupDoor } from '../../http/signup-door.ts'
 import { formatDuration } from '../../i18n/index.ts'
 import type { Person } from './provider.ts'
-import { ACCOUNT_PAGE, CALLBACK, loginPath, type OpenIdParts, sendToProvider, tell, tellFailure } from './visit.ts'
+import {
+  ACCOUNT_PAGE,
+  CALLBACK,
+  loginPath,
+  type OpenIdParts,
+  sendToProvider,
+  tell,
+  tellFailure,
+  UNCONFIRMED
+} from './visit.ts'
 
 const JOIN = '/login/openid/join'
 
@@ -79,9 +88,10 @@ export async function openIdLogin(site: FastifyInstance, parts: Parts): Promise<
       cookie.keep(reply, { step: 'joining', login: loginOf(person), email: account.email, next: ACCOUNT_PAGE })
       return reply.redirect(JOIN, 303)
     }
-    // The provider let them through, as it knew them still: whoever sits at their browser could do the same.
-    if (person.shownAt !== undefined && person.shownAt < asked.since - CLOCKS_MS) {
-      return tell(request, reply, ACCOUNT_PAGE, 'openid.stale', { name })
+    // Without a recent `auth_time` the provider may have reused its session, which anybody at this browser could do.
+    if (person.shownAt === undefined || person.shownAt < asked.since - CLOCKS_MS) {
+      request.log.warn({ claim: 'auth_time' }, 'OpenID provider did not confirm a new sign-in')
+      return reply.redirect(`${ACCOUNT_PAGE}?${UNCONFIRMED}=1`, 303)
     }
     cookie.keep(reply, { step: 'shown', session: request.sessionBinding() })
     return reply.redirect(ACCOUNT_PAGE, 303)

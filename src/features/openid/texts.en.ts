@@ -29,6 +29,12 @@ export const openid: Texts<typeof pt> = {
   'openid.choose.first':
     'Your account has no password yet: you sign in with {name} only. To choose one, first sign in with {name} again.',
   'openid.choose.now': 'Now choose your password. With it you can sign in also when {name} does not respond.',
+  'openid.choose.byLink':
+    '{name} did not confirm that you have just signed in, so you need a link to choose your password.',
+  'openid.choose.reconnect':
+    'Saving the password disconnects {name}. Sign in with the password, and connect {name} again under “Account”.',
+  'openid.choose.linkTo':
+    'We’ll send the link to {email}. If you don’t get mail there, ask whoever runs this site for the link.',
   'openid.choose.submit': 'Save the password',
   'flash.openidJoined': 'From now on you can also sign in with {name}.',
   'flash.openidParted': '{name} is no longer connected to your account. Sign in with your password.',

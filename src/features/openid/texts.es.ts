@@ -30,6 +30,12 @@ export const openid: Texts<typeof pt> = {
   'openid.choose.first':
     'Tu cuenta todavía no tiene contraseña: solo entras con {name}. Para elegir una, entra primero otra vez con {name}.',
   'openid.choose.now': 'Elige ahora la contraseña. Con ella entras también cuando {name} no responde.',
+  'openid.choose.byLink':
+    '{name} no ha confirmado que acabas de entrar, así que necesitas un enlace para elegir la contraseña.',
+  'openid.choose.reconnect':
+    'Al guardar la contraseña, {name} se desconecta de tu cuenta. Entra con ella y vuelve a conectar {name} en «Cuenta».',
+  'openid.choose.linkTo':
+    'Te enviamos el enlace a {email}. Si no recibes correo en esa dirección, pídeselo a quien gestiona este sitio.',
   'openid.choose.submit': 'Guardar la contraseña',
   'flash.openidJoined': 'Desde ahora entras también con {name}.',
   'flash.openidParted': '{name} ya no está conectado a tu cuenta. Entra con la contraseña.',

@@ -26,6 +26,12 @@ export const openid = {
   'openid.choose.first':
     'A sua conta ainda não tem palavra-passe: só entra com {name}. Para escolher uma, entre primeiro outra vez com {name}.',
   'openid.choose.now': 'Escolha agora a palavra-passe. Com ela também entra quando {name} não responde.',
+  'openid.choose.byLink':
+    '{name} não confirmou que acabou de entrar. Por isso, precisa de uma ligação para escolher a palavra-passe.',
+  'openid.choose.reconnect':
+    'Ao guardar a palavra-passe, {name} deixa de estar ligado à sua conta. Entre com ela e volte a ligar {name} em «Conta».',
+  'openid.choose.linkTo':
+    'Enviamos a ligação para {email}. Se não recebe correio nesse endereço, peça-a a quem gere este site.',
   'openid.choose.submit': 'Guardar a palavra-passe',
   'flash.openidJoined': 'A partir de agora também entra com {name}.',
   'flash.openidParted': '{name} já não está ligado à sua conta. Entre com a palavra-passe.',

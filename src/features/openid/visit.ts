@@ -10,6 +10,8 @@ import { openIdProvider, type Provider, ProviderError } from './provider.ts'
 /** Where the provider sends people back to, as its operator writes it down there. */
 export const CALLBACK = '/login/openid/callback'
 export const ACCOUNT_PAGE = '/conta/openid'
+/** The query parameter with which the account page offers a reset link for the first password. */
+export const UNCONFIRMED = 'unconfirmed'
 
 /** What all pages of it share. */
 export interface OpenIdParts {
@@ -17,14 +19,16 @@ export interface OpenIdParts {
   cookie: OpenIdCookie
   /** What people call the provider. */
   name: string
+  hasMail: boolean
 }
 
 /** Undefined where people sign in with a password only. */
-export const openIdParts = ({ openId, sessionSecrets }: Config): OpenIdParts | undefined =>
+export const openIdParts = ({ openId, sessionSecrets, mail }: Config): OpenIdParts | undefined =>
   openId && {
     provider: openIdProvider(openId, openId.siteUrl + CALLBACK),
     cookie: openIdCookie(sessionSecrets),
-    name: openId.name
+    name: openId.name,
+    hasMail: mail !== undefined
   }
 
 export const loginPath = (next: string): string => `/login?next=${encodeURIComponent(next)}`
