@@ -31,6 +31,14 @@ const protectedValues = (request: FastifyRequest, name: string): string[] => sen
 export const ownValues = (request: FastifyRequest, name: string): string[] =>
   isSecure(request) ? protectedValues(request, name) : [...protectedValues(request, name), ...sentValues(request, name)]
 
+/** The names of the request's cookies that start with `prefix`, without `__Host-`. */
+export function findCookieNames(request: FastifyRequest, prefix: string): string[] {
+  const names = (request.headers.cookie ?? '')
+    .split(';')
+    .map(pair => (pair.split('=', 1)[0] ?? '').trim().replace(HOST_PREFIX, ''))
+  return [...new Set(names.filter(name => name.startsWith(prefix)))]
+}
+
 /** As one name has one cookie for the whole site, so that any page can replace or clear it. */
 const WHOLE_SITE = { path: '/', httpOnly: true, sameSite: 'lax' } as const
 

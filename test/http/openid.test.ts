@@ -3,6 +3,7 @@ import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
 import { createServer } from 'node:net'
 import { before, describe, type TestContext, test } from 'node:test'
+import { inflateRawSync } from 'node:zlib'
 import { openIdCookie } from '../../src/features/openid/kept.ts'
 import { translator } from '../../src/i18n/index.ts'
 import { isFast } from '../helper/fast.ts'
@@ -31,6 +32,8 @@ import {
 const say = translator('pt')
 const name = 'Escola'
 const COOKIE = 'carrinho_openid'
+
+const findPendingCookie = ({ cookies }: Client) => [...cookies].find(([cookie]) => cookie.startsWith(COOKIE))
 
 interface OpenIdSite extends Site {
   provider: OpenIdProvider
@@ -236,7 +239,7 @@ describe('signing in by OpenID Connect', () => {
     const client = new Client(t, site.server)
     const reply = await client.get('/login/openid?next=%2Flistas%2F', { 'sec-fetch-site': 'cross-site' })
     assert.equal(reply.headers.location, '/login?next=%2Flistas%2F')
-    assert.equal(client.cookies.has(COOKIE), false)
+    assert.equal(findPendingCookie(client), undefined)
   })
 
   test('leads nowhere but to this site', async t => {
@@ -288,7 +291,7 @@ describe('signing in by OpenID Connect', () => {
     const stale = say('openid.stale', { name })
     const client = new Client(t, site.server)
     const { headers } = await client.get('/login/openid')
-    const kept = client.cookies.get(COOKIE) ?? ''
+    const kept = findPendingCookie(client) ?? assert.fail('no cookie was set')
     const path = await answerAtProvider(t, site.provider, String(headers.location), { login })
 
     const stranger = new Client(t, site.server)
@@ -299,16 +302,26 @@ describe('signing in by OpenID Connect', () => {
     assert.equal((await client.get(path)).headers.location, '/carrinho/')
     assert.equal((await client.get(path)).headers.location, '/carrinho/', 'who went back is in still')
     const thief = new Client(t, site.server)
-    thief.cookies.set(COOKIE, kept)
+    thief.cookies.set(...kept)
     await assertToldAtLogin(thief, (await thief.get(path)).headers.location, stale)
 
     const late = new Client(t, site.server)
     const asked = await late.get('/login/openid')
-    const question = { state: 'a', nonce: 'b', verifier: 'c' }
-    const { write } = openIdCookie([sessionSecret])
-    late.cookies.set(COOKIE, write({ step: 'asked', question, next: '/' }, Date.now() - 15 * 60_000))
+    const [cookie, value] = findPendingCookie(late) ?? assert.fail('no cookie was set')
+    const pending = JSON.parse(inflateRawSync(Buffer.from(value.replace(/\..*/, ''), 'base64url')).toString()).kept
+    late.cookies.set(cookie, openIdCookie([sessionSecret]).write(pending, Date.now() - 15 * 60_000))
     const answer = await answerAtProvider(t, site.provider, String(asked.headers.location), { login })
     await assertToldAtLogin(late, (await late.get(answer)).headers.location, stale)
+  })
+
+  test('finishes a sign-in whose cookie has the name that release 5be4ddd used', async t => {
+    const client = new Client(t, site.server)
+    const { headers } = await client.get('/login/openid')
+    const [cookie, value] = findPendingCookie(client) ?? assert.fail('no cookie was set')
+    client.cookies.delete(cookie)
+    client.cookies.set(COOKIE, value)
+    const path = await answerAtProvider(t, site.provider, String(headers.location), { login: known(site).login })
+    assert.equal((await client.get(path)).headers.location, '/carrinho/')
   })
 
   test('counts wrong passwords of who joins an account as those of any login', async t => {

@@ -2,7 +2,7 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { Accounts } from '../../accounts/accounts.ts'
 import type { Account } from '../../accounts/recognition.ts'
 import { confirmationForm, identityFrom } from '../../accounts/schema.ts'
-import type { RawForm } from '../../fields.ts'
+import { type RawForm, typed } from '../../fields.ts'
 import { fieldsOf } from '../../http/forms.ts'
 import { rememberBrowser, visitorOf } from '../../http/known-browser.ts'
 import { languageOf } from '../../http/language.ts'
@@ -21,6 +21,7 @@ import {
   CALLBACK,
   loginPath,
   type OpenIdParts,
+  rejectStaleStep,
   sendToProvider,
   tell,
   tellFailure,
@@ -106,17 +107,12 @@ export async function openIdLogin(site: FastifyInstance, parts: Parts): Promise<
       return sendToProvider(request, reply, parts, { next, back: loginPath(next) })
     })
 
-    pages.get(CALLBACK, async (request, reply) => {
+    pages.get<{ Querystring: RawForm }>(CALLBACK, async (request, reply) => {
       // The provider's code works once, so it is not spent during an outage.
       if (request.outage) throw request.outage
-      const asked = cookie.read(request)
-      if (asked?.kept.step !== 'asked') {
-        // Somebody who is in already, and went back to this address.
-        if (request.account) return reply.redirect(safeNext(undefined), 302)
-        return tell(request, reply, '/login', 'openid.stale', { name })
-      }
-      const { question, next, accountId } = asked.kept
-      cookie.forget(reply)
+      const asked = cookie.takePending(reply, typed(request.query, 'state'))
+      if (!asked) return rejectStaleStep(request, reply, name)
+      const { question, next, accountId } = asked
       let person: Person
       try {
         person = await provider.recognise(request.url.split('?')[1] ?? '', question)
@@ -130,8 +126,11 @@ export async function openIdLogin(site: FastifyInstance, parts: Parts): Promise<
         return returnToAccount(request, reply, person, known, { accountId, since: asked.since })
       }
       if (!known) return receive(request, reply, person, next)
-      await signIn(request, known)
-      logSecurity(request, 'login', { by: 'openid' })
+      // If another tab has signed in meanwhile, a new session would invalidate that tab's forms.
+      if (request.account?.id !== known.id) {
+        await signIn(request, known)
+        logSecurity(request, 'login', { by: 'openid' })
+      }
       return respond(request, reply, { goTo: afterLogin(request, known.id, next) })
     })
 
@@ -145,13 +144,13 @@ export async function openIdLogin(site: FastifyInstance, parts: Parts): Promise<
 
     pages.get(JOIN, async (request, reply) => {
       const joining = joiningIn(request)
-      if (!joining) return tell(request, reply, '/login', 'openid.stale', { name })
+      if (!joining) return rejectStaleStep(request, reply, name)
       return respond(request, reply, { page: () => showJoining(reply, joining.email, nothingWrong) })
     })
 
     pages.post(JOIN, { config: { form: confirmationForm } }, async (request, reply) => {
       const joining = joiningIn(request)
-      if (!joining) return tell(request, reply, '/login', 'openid.stale', { name })
+      if (!joining) return rejectStaleStep(request, reply, name)
       const { login, email, next } = joining
       const form = { error: 'login', page: (wrong: Wrong) => showJoining(reply, email, wrong) }
       const checked = confirmationForm.check(fieldsOf(request))

@@ -107,7 +107,6 @@ export function openIdProvider({ issuer, clientId, clientSecret }: OpenId, redir
       inTime(async () => {
         const url = new URL(redirectUri)
         url.search = query
-        if (url.searchParams.get('state') !== state) throw new ProviderError('stale', new Error('another state'))
         const [client, provider] = await Promise.all([load(), configuration()])
         const tokens = await client.authorizationCodeGrant(provider, url, {
           expectedState: state,
@@ -156,7 +155,7 @@ async function inTime<R>(work: () => Promise<R>): Promise<R> {
   try {
     return await Promise.race([work(), patience])
   } catch (error) {
-    throw error instanceof ProviderError ? error : new ProviderError(outcomeOf(error), error)
+    throw new ProviderError(outcomeOf(error), error)
   } finally {
     ended.abort()
   }

@@ -1,6 +1,7 @@
 import type { FastifyReply, FastifyRequest } from 'fastify'
 import type { Config } from '../../config/config.ts'
 import { isForeign } from '../../http/csrf.ts'
+import { safeNext } from '../../http/members.ts'
 import { respond } from '../../http/respond.ts'
 import { logSecurity } from '../../http/security-log.ts'
 import type { MessageKey, Params } from '../../i18n/index.ts'
@@ -66,6 +67,10 @@ export function tellFailure(
   logSecurity(request, 'openid.failed', { why: error.message })
   return tell(request, reply, back, `openid.${error.outcome}`, { name })
 }
+
+/** Responds to a step whose cookie is missing. A signed-in user has finished it already, perhaps in another tab. */
+export const rejectStaleStep = (request: FastifyRequest, reply: FastifyReply, name: string): unknown =>
+  request.account ? reply.redirect(safeNext(undefined), 302) : tell(request, reply, '/login', 'openid.stale', { name })
 
 /** Why somebody does not get in, said on another page: this address is good for one visit. */
 export const tell = (
