@@ -34,6 +34,7 @@ export type PageName =
   | 'index'
   | 'login'
   | 'openid-join'
+  | 'openid-email'
   | 'signup'
   | 'logout'
   | 'forgotten'

@@ -274,10 +274,11 @@ describe('signing in by OpenID Connect', () => {
     }
   })
 
-  test('needs an e-mail', async t => {
+  test('asks for an e-mail address if the provider sends none', async t => {
     const client = new Client(t, site.server)
     const { reply } = await enter(t, site, client, site.provider.add('nobody', { name: 'Rui' }))
-    await assertToldAtLogin(client, reply.headers.location, say('openid.noEmail', { name }))
+    assert.equal(reply.headers.location, '/login/openid/email')
+    assert.equal(await client.isSignedIn(), false)
   })
 
   test('ends at the login for who cancels it there', async t => {

@@ -10,6 +10,7 @@ import {
 } from '../../accounts/schema.ts'
 import type { Tokens } from '../../accounts/tokens/rules.ts'
 import { type RawForm, typed } from '../../fields.ts'
+import { answered, askAbout, questionOf } from '../../http/email-question.ts'
 import { fieldsOf } from '../../http/forms.ts'
 import { rememberBrowser, visitorOf } from '../../http/known-browser.ts'
 import { getAccount } from '../../http/members.ts'
@@ -18,7 +19,6 @@ import { nothingWrong, respond, type Wrong } from '../../http/respond.ts'
 import { logSecurity } from '../../http/security-log.ts'
 import { sessionHere, signIn } from '../../http/session.ts'
 import type { Store } from '../../open-store.ts'
-import { answered, askAbout, questionOf } from './email-question.ts'
 
 const ACCOUNT = '/conta'
 /** The query parameter that names the open section. */

@@ -4,6 +4,7 @@ import type { EmailDoubt } from '../../accounts/email-doubt.ts'
 import { signupForm } from '../../accounts/schema.ts'
 import type { Config } from '../../config/config.ts'
 import type { RawForm } from '../../fields.ts'
+import { answered, askAbout, questionOf } from '../../http/email-question.ts'
 import { fieldsOf } from '../../http/forms.ts'
 import { rememberBrowser, visitorOf } from '../../http/known-browser.ts'
 import { translateFor } from '../../http/language.ts'
@@ -14,7 +15,6 @@ import { logSecurity } from '../../http/security-log.ts'
 import { signIn } from '../../http/session.ts'
 import { signupDoor } from '../../http/signup-door.ts'
 import type { Sharing } from '../../lists/sharing.ts'
-import { answered, askAbout, questionOf } from './email-question.ts'
 
 export function signupPage(
   app: FastifyInstance,

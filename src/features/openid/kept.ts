@@ -5,11 +5,15 @@ import { clearCookie, createSigner, findCookieNames, keysFor, ownValues, setCook
 import { digest } from '../../keys.ts'
 import type { Question } from './provider.ts'
 
+/** The choices that a user brings from the login page. */
+export interface LoginOptions {
+  next: string
+}
+
 /** The user is at the provider. */
-interface PendingRequest {
+interface PendingRequest extends LoginOptions {
   step: 'asked'
   question: Question
-  next: string
   /** Set if the user is signed in here, and returns to the account page. */
   accountId?: number
 }
@@ -18,7 +22,9 @@ interface PendingRequest {
 export type Kept =
   | PendingRequest
   /** Is asked for the password of the account with this e-mail: nothing here signs in without it. */
-  | { step: 'joining'; login: OpenIdLogin; email: string; next: string }
+  | ({ step: 'joining'; login: OpenIdLogin; email: string } & LoginOptions)
+  /** The user is new, and has to type an e-mail address, as the provider sent none. */
+  | ({ step: 'email'; login: OpenIdLogin; name: string | undefined } & LoginOptions)
   /** Has just signed in there again, in this session. */
   | { step: 'shown'; session: string }
 

@@ -1,5 +1,4 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
-import type { Accounts } from '../../accounts/accounts.ts'
 import type { Account } from '../../accounts/recognition.ts'
 import { confirmationForm, identityFrom } from '../../accounts/schema.ts'
 import { type RawForm, typed } from '../../fields.ts'
@@ -13,14 +12,15 @@ import { askToWait } from '../../http/refused-attempts.ts'
 import { nothingWrong, respond, type Wrong } from '../../http/respond.ts'
 import { logSecurity } from '../../http/security-log.ts'
 import { signIn } from '../../http/session.ts'
-import type { signupDoor } from '../../http/signup-door.ts'
 import { formatDuration } from '../../i18n/index.ts'
+import { isLonger, MAX_TEXT } from '../../text.ts'
+import type { LoginOptions } from './kept.ts'
 import type { Person } from './provider.ts'
+import { EMAIL_PAGE, finishSignup, registerEmailRoutes, rejectClosedSignup, type SignupDeps } from './signup.ts'
 import {
   ACCOUNT_PAGE,
   CALLBACK,
   loginPath,
-  type OpenIdParts,
   rejectStaleStep,
   sendToProvider,
   tell,
@@ -30,29 +30,26 @@ import {
 
 const JOIN = '/login/openid/join'
 
-interface Parts extends OpenIdParts {
-  accounts: Accounts
-  maySignUp: ReturnType<typeof signupDoor>
-}
-
 /** The way to the provider and back, and the password that joins an account to it. */
-export async function openIdLogin(site: FastifyInstance, parts: Parts): Promise<void> {
+export async function openIdLogin(site: FastifyInstance, parts: SignupDeps): Promise<void> {
   const { provider, cookie, name, accounts, maySignUp } = parts
 
   /** Handles a provider's user at their first visit: connects their account, makes one, or says why not. */
-  const receive = async (request: FastifyRequest, reply: FastifyReply, person: Person, next: string) => {
+  const receive = async (request: FastifyRequest, reply: FastifyReply, person: Person, options: LoginOptions) => {
     const { db } = request
-    const back = loginPath(next)
+    const back = loginPath(options)
     const identity = identityFrom(person.name, person.email)
-    if (!identity) return tell(request, reply, back, 'openid.noEmail', { name })
-    const { email } = identity
-    if (person.isVerified && (await accounts.find(db, email))) {
-      cookie.keep(reply, { step: 'joining', login: loginOf(person), email, next })
+    if (!identity) request.log.warn({ claim: 'email' }, 'OpenID provider sent no usable email claim')
+    if (identity && person.isVerified && (await accounts.find(db, identity.email))) {
+      cookie.keep(reply, { step: 'joining', login: loginOf(person), email: identity.email, ...options })
       return reply.redirect(JOIN, 303)
     }
-    if (!(await maySignUp(request, next))) {
-      logSecurity(request, 'signup.closed')
-      return tell(request, reply, back, 'openid.closed', { name })
+    if (!(await maySignUp(request, options.next))) return rejectClosedSignup(request, reply, options)
+    if (!identity) {
+      // A longer name would be rejected later, and might not fit into the cookie.
+      const userName = person.name && !isLonger(person.name, MAX_TEXT) ? person.name : undefined
+      cookie.keep(reply, { step: 'email', login: loginOf(person), name: userName, ...options })
+      return reply.redirect(EMAIL_PAGE, 303)
     }
     const made = await accounts.signUpByOpenId(db, loginOf(person), identity, visitorOf(request))
     if (made === 'taken') {
@@ -64,12 +61,7 @@ export async function openIdLogin(site: FastifyInstance, parts: Parts): Promise<
       const wait = formatDuration(languageOf(request), made.waitSeconds)
       return tell(request, reply, back, 'signup.throttled', { wait })
     }
-    await signIn(request, made)
-    logSecurity(request, 'signup', { by: 'openid' })
-    return respond(request, reply, {
-      goTo: next,
-      flash: { kind: 'success', key: 'flash.signedUp', params: { name: made.name } }
-    })
+    return finishSignup(request, reply, made, options)
   }
 
   /** Handles the return of somebody who went to the provider from their account page. */
@@ -81,7 +73,8 @@ export async function openIdLogin(site: FastifyInstance, parts: Parts): Promise<
     asked: { accountId: number; since: number }
   ) => {
     const { account } = request
-    if (account?.id !== asked.accountId) return tell(request, reply, loginPath(ACCOUNT_PAGE), 'openid.stale', { name })
+    if (account?.id !== asked.accountId)
+      return tell(request, reply, loginPath({ next: ACCOUNT_PAGE }), 'openid.stale', { name })
     if (known && known.id !== account.id) {
       return tell(request, reply, ACCOUNT_PAGE, 'openid.others', { name })
     }
@@ -100,11 +93,12 @@ export async function openIdLogin(site: FastifyInstance, parts: Parts): Promise<
 
   await site.register(async pages => {
     await linkScope(pages)
+    registerEmailRoutes(pages, parts)
 
     pages.get<{ Querystring: RawForm }>('/login/openid', async (request, reply) => {
       const next = safeNext(request.query.next)
       if (request.account) return reply.redirect(next, 302)
-      return sendToProvider(request, reply, parts, { next, back: loginPath(next) })
+      return sendToProvider(request, reply, parts, { next, back: loginPath({ next }) })
     })
 
     pages.get<{ Querystring: RawForm }>(CALLBACK, async (request, reply) => {
@@ -117,7 +111,7 @@ export async function openIdLogin(site: FastifyInstance, parts: Parts): Promise<
       try {
         person = await provider.recognise(request.url.split('?')[1] ?? '', question)
       } catch (error) {
-        return tellFailure(request, reply, name, accountId === undefined ? loginPath(next) : ACCOUNT_PAGE, error)
+        return tellFailure(request, reply, name, accountId === undefined ? loginPath(asked) : ACCOUNT_PAGE, error)
       }
       // The wait for the provider does not count against the database's deadline.
       request.db.renew()
@@ -125,7 +119,7 @@ export async function openIdLogin(site: FastifyInstance, parts: Parts): Promise<
       if (accountId !== undefined) {
         return returnToAccount(request, reply, person, known, { accountId, since: asked.since })
       }
-      if (!known) return receive(request, reply, person, next)
+      if (!known) return receive(request, reply, person, { next })
       // If another tab has signed in meanwhile, a new session would invalidate that tab's forms.
       if (request.account?.id !== known.id) {
         await signIn(request, known)
@@ -170,7 +164,7 @@ export async function openIdLogin(site: FastifyInstance, parts: Parts): Promise<
       const { account } = result
       cookie.forget(reply)
       if (!(await accounts.joinOpenId(request.db, account.id, login))) {
-        return tell(request, reply, loginPath(next), 'openid.others', { name })
+        return tell(request, reply, loginPath(joining), 'openid.others', { name })
       }
       await signIn(request, account)
       rememberBrowser(request, reply, result)

@@ -116,15 +116,15 @@ export function openIdProvider({ issuer, clientId, clientSecret }: OpenId, redir
         const claims = tokens.claims()
         if (!claims) throw new Error('the provider sent no ID token')
         // Many tell of an e-mail only where they are asked for it.
-        const told =
-          claims.email === undefined ? await client.fetchUserInfo(provider, tokens.access_token, claims.sub) : claims
+        const needsUserInfo = !textOf(claims.email) && provider.serverMetadata().userinfo_endpoint !== undefined
+        const told = needsUserInfo ? await client.fetchUserInfo(provider, tokens.access_token, claims.sub) : claims
         return {
           issuer: claims.iss,
           subject: claims.sub,
           email: textOf(told.email),
           // Some write it as a text.
           isVerified: String(told.email_verified) === 'true',
-          name: textOf(told.name) ?? textOf(told.preferred_username),
+          name: [told.name, claims.name, told.preferred_username, claims.preferred_username].map(textOf).find(Boolean),
           shownAt: claims.auth_time === undefined ? undefined : claims.auth_time * 1000
         }
       })

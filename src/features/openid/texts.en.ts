@@ -7,12 +7,14 @@ export const openid: Texts<typeof pt> = {
   'openid.cancelled': 'You did not finish signing in with {name}. Try again, or use your password.',
   'openid.stale': 'This attempt to sign in with {name} is no longer valid. Try again.',
   'openid.away': 'Signing in with {name} does not work right now. Use your password, or try again later.',
-  'openid.noEmail': '{name} did not tell your email, which an account needs. Ask whoever runs this site.',
   'openid.unverified':
     'There is already an account with your email, but {name} does not confirm that it is yours. Sign in with your password and connect {name} under “Account”.',
   'openid.closed':
     'New accounts cannot be created here. If you have one, sign in with your password. If not, ask whoever runs this site for one.',
   'openid.others': 'That user of {name} already signs in to another account.',
+  'openid.email.text': '{name} did not share your email, which an account needs. Type it here, just this once.',
+  'openid.email.taken':
+    'There is already an account with this email. If it is yours, sign in with your password and connect {name} under “Account”. If not, use another email.',
   'openid.join.title': 'Connect {name} to your account',
   'openid.join.text':
     'There is already an account with the email {email}. Type its password, just this once: after that you can also sign in with {name}.',

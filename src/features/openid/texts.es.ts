@@ -7,13 +7,15 @@ export const openid: Texts<typeof pt> = {
   'openid.cancelled': 'No has llegado a entrar con {name}. Inténtalo otra vez, o entra con la contraseña.',
   'openid.stale': 'El intento de entrar con {name} ya no es válido. Inténtalo otra vez.',
   'openid.away': 'Ahora no se puede entrar con {name}. Entra con la contraseña, o inténtalo más tarde.',
-  'openid.noEmail':
-    '{name} no ha dicho tu correo, que hace falta para tener una cuenta. Habla con quien gestiona este sitio.',
   'openid.unverified':
     'Ya existe una cuenta con tu correo, pero {name} no confirma que sea tuyo. Entra con la contraseña y conecta {name} en «Cuenta».',
   'openid.closed':
     'Aquí no se crean cuentas nuevas. Si ya tienes una, entra con la contraseña. Si no, pídela a quien gestiona este sitio.',
   'openid.others': 'Con ese usuario de {name} ya se entra en otra cuenta.',
+  'openid.email.text':
+    '{name} no ha facilitado tu correo, que hace falta para tener una cuenta. Escríbelo, solo esta vez.',
+  'openid.email.taken':
+    'Ya existe una cuenta con este correo. Si es tuya, entra con la contraseña y conecta {name} en «Cuenta». Si no, usa otro correo.',
   'openid.join.title': 'Conectar {name} a tu cuenta',
   'openid.join.text':
     'Ya existe una cuenta con el correo {email}. Escribe su contraseña, solo esta vez: después entras también con {name}.',

@@ -4,12 +4,14 @@ export const openid = {
   'openid.cancelled': 'Não chegou a entrar com {name}. Tente outra vez, ou entre com a palavra-passe.',
   'openid.stale': 'O pedido para entrar com {name} já não é válido. Tente outra vez.',
   'openid.away': 'Agora não se consegue entrar com {name}. Entre com a palavra-passe, ou tente mais tarde.',
-  'openid.noEmail': '{name} não disse o seu e-mail, que é preciso para ter uma conta. Fale com quem gere este site.',
   'openid.unverified':
     'Já existe uma conta com o seu e-mail, mas {name} não confirma que ele é seu. Entre com a palavra-passe e ligue {name} em «Conta».',
   'openid.closed':
     'Aqui não se criam contas novas. Se já tem uma, entre com a palavra-passe. Se não tem, peça-a a quem gere este site.',
   'openid.others': 'Com esse utilizador de {name} já se entra noutra conta.',
+  'openid.email.text': '{name} não indicou o seu e-mail, que é preciso para ter uma conta. Escreva-o, só desta vez.',
+  'openid.email.taken':
+    'Já existe uma conta com este e-mail. Se é sua, entre com a palavra-passe e ligue {name} em «Conta». Se não é, use outro e-mail.',
   'openid.join.title': 'Ligar {name} à sua conta',
   'openid.join.text':
     'Já existe uma conta com o e-mail {email}. Escreva a palavra-passe dela, só desta vez: depois entra também com {name}.',

@@ -5,7 +5,7 @@ import { safeNext } from '../../http/members.ts'
 import { respond } from '../../http/respond.ts'
 import { logSecurity } from '../../http/security-log.ts'
 import type { MessageKey, Params } from '../../i18n/index.ts'
-import { type OpenIdCookie, openIdCookie } from './kept.ts'
+import { type LoginOptions, type OpenIdCookie, openIdCookie } from './kept.ts'
 import { openIdProvider, type Provider, ProviderError } from './provider.ts'
 
 /** Where the provider sends people back to, as its operator writes it down there. */
@@ -32,7 +32,7 @@ export const openIdParts = ({ openId, sessionSecrets, mail }: Config): OpenIdPar
     hasMail: mail !== undefined
   }
 
-export const loginPath = (next: string): string => `/login?next=${encodeURIComponent(next)}`
+export const loginPath = ({ next }: LoginOptions): string => `/login?next=${encodeURIComponent(next)}`
 
 /**
  * Sends somebody to the provider. What does not work is told on the page `back`, where there is another way in.
@@ -42,13 +42,13 @@ export async function sendToProvider(
   request: FastifyRequest,
   reply: FastifyReply,
   { provider, cookie, name }: OpenIdParts,
-  { next, back, accountId }: { next: string; back: string; accountId?: number }
+  { back, accountId, ...options }: LoginOptions & { back: string; accountId?: number }
 ): Promise<unknown> {
   // A link on another site signs nobody in: it ends where our own button is.
   if (isForeign(request)) return reply.redirect(back, 302)
   try {
     const { url, question } = await provider.ask(accountId !== undefined)
-    cookie.keep(reply, { step: 'asked', question, next, ...(accountId !== undefined && { accountId }) })
+    cookie.keep(reply, { step: 'asked', question, ...options, ...(accountId !== undefined && { accountId }) })
     return reply.redirect(url.href, 302)
   } catch (error) {
     return tellFailure(request, reply, name, back, error)

@@ -1,5 +1,5 @@
-import { doubtOf, type EmailDoubt } from '../../accounts/email-doubt.ts'
-import { type FieldErrors, type RawForm, typed } from '../../fields.ts'
+import { doubtOf, type EmailDoubt } from '../accounts/email-doubt.ts'
+import { type FieldErrors, type RawForm, typed } from '../fields.ts'
 
 /** A form with the email that was chosen, where there was a question: the button of each answer has one. */
 export function answered(raw: RawForm): RawForm {

@@ -1,0 +1,300 @@
+import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
+import { before, describe, type TestContext, test } from 'node:test'
+import { openIdProvider } from '../../src/features/openid/provider.ts'
+import { translator } from '../../src/i18n/index.ts'
+import { invite } from '../helper/invitations.ts'
+import { type Mailbox, newMailbox } from '../helper/mailbox.ts'
+import { type Claims, type MockProvider, startMockProvider } from '../helper/mock-openid.ts'
+import {
+  Client,
+  type Engine,
+  type Env,
+  eventually,
+  findTags,
+  flaskAccount,
+  forEachEngine,
+  newAccount,
+  type Reply,
+  type Site,
+  sharedSite,
+  signedIn,
+  suiteScope,
+  visibleText
+} from '../helper.ts'
+
+const say = translator('pt')
+const name = 'Escola'
+const EMAIL_PAGE = '/login/openid/email'
+const password = 'uma frase nova e comprida'
+const passwordForm = { new_password: password, new_password_again: password }
+
+interface MockSite extends Site {
+  provider: MockProvider
+  mailbox: Mailbox
+}
+
+function mockSite(engine: Engine, { hasMail = true, env = {} as Env } = {}): MockSite {
+  const scope = suiteScope()
+  const services = {} as Pick<MockSite, 'provider' | 'mailbox'>
+  before(async () => {
+    services.provider = await startMockProvider(scope)
+    Object.assign(env, services.provider.env)
+    if (!hasMail) return
+    services.mailbox = await newMailbox()
+    await services.mailbox.open(scope)
+    Object.assign(env, services.mailbox.env)
+  })
+  const site = sharedSite(engine, env) as MockSite
+  before(() => void Object.assign(site, services))
+  return site
+}
+
+const newUser = () => ({ sub: randomUUID(), email: newAccount().email, email_verified: true, name: 'Ana' })
+
+/** Returns the callback's response. */
+async function signInAt(
+  { provider }: MockSite,
+  client: Client,
+  claims: Claims,
+  from = '/login/openid'
+): Promise<Reply> {
+  return client.get(provider.authorize((await client.get(from)).headers.location, claims))
+}
+
+async function readPage(client: Client, { headers }: Reply): Promise<string> {
+  return visibleText((await client.get(String(headers.location))).text)
+}
+
+function assertContains(text: string, part: string): void {
+  assert.ok(text.includes(part), `"${part}" is not in: ${text}`)
+}
+
+const seeLog = ({ server }: Site, ...parts: string[]) =>
+  eventually(async () => assert.ok(server.logs.some(line => parts.every(part => line.includes(part)))))
+
+/** Signs in through the provider client alone, with these settings. */
+async function signInDirectly(mock: MockProvider, clientSecret = String(mock.env.OIDC_CLIENT_SECRET)) {
+  const config = { issuer: mock.issuer, clientId: String(mock.env.OIDC_CLIENT_ID), clientSecret, name, siteUrl: '' }
+  const provider = openIdProvider(config, 'https://lista.example/login/openid/callback')
+  const { url, question } = await provider.ask(false)
+  return provider.recognise(mock.authorize(url.href, { sub: 'ana' }).split('?')[1] ?? '', question)
+}
+
+const site = mockSite('sqlite')
+
+describe('OpenID client authentication', () => {
+  test('a provider that does not decode Basic credentials accepts an id and a secret with - . _ ~', async t => {
+    const client = new Client(t, site.server)
+    assert.equal((await signInAt(site, client, newUser())).headers.location, '/carrinho/')
+  })
+
+  test('reserved characters in a client secret are form-encoded', async () => {
+    await assert.rejects(signInDirectly(site.provider, "a:b+c d%é!*'()"), /invalid_client/)
+    assert.equal(site.provider.credentials.split(':')[1], 'a%3Ab%2Bc+d%25%C3%A9%21%2A%27%28%29')
+  })
+})
+
+describe('an OpenID issuer mismatch', () => {
+  const site = mockSite('sqlite', { hasMail: false })
+  const other = 'https://id.example/realms/other'
+
+  test('in the discovery document is logged with both URLs', async t => {
+    site.provider.metadata = { issuer: other }
+    await new Client(t, site.server).get('/login/openid')
+    site.provider.metadata = {}
+    await seeLog(site, 'openid.failed', `expected issuer ${site.provider.issuer}/, got ${other}`)
+  })
+
+  test('in the callback is logged with both URLs', async t => {
+    const client = new Client(t, site.server)
+    const callback = site.provider.authorize((await client.get('/login/openid')).headers.location, newUser())
+    await client.get(`${callback}&iss=${other}-callback`)
+    await seeLog(site, 'openid.failed', `expected issuer ${site.provider.issuer}, got ${other}-callback`)
+  })
+
+  test('in the ID token is logged with both URLs, and without other claims', async t => {
+    const user = newUser()
+    await signInAt(site, new Client(t, site.server), { ...user, iss: `${other}-token` })
+    await seeLog(site, 'openid.failed', `expected issuer ${site.provider.issuer}, got ${other}-token`)
+    assert.ok(!site.server.logs.join().includes(user.email))
+  })
+})
+
+describe('the first password of an OpenID account', () => {
+  const siteWithoutMail = mockSite('sqlite', { hasMail: false })
+
+  /** Signs up, then signs in again from the account page, and opens the page that this leads to. */
+  async function reauthenticate(t: TestContext, at: MockSite, claims: Claims = {}) {
+    const [client, user] = [new Client(t, at.server), newUser()]
+    await signInAt(at, client, user)
+    const text = await readPage(client, await signInAt(at, client, { ...user, ...claims }, '/conta/openid/entrar'))
+    return { client, user, text }
+  }
+
+  for (const [title, claims] of [
+    ['without auth_time', {}],
+    ['with an old auth_time', { auth_time: Math.floor(Date.now() / 1000) - 3600 }]
+  ] as const) {
+    test(`cannot be set after a token ${title}, and a reset link is offered`, async t => {
+      const { client, user, text } = await reauthenticate(t, site, claims)
+      await client.post('/conta/openid/palavra-passe', passwordForm)
+      assert.equal((await new Client(t, site.server).tryLogin({ ...user, password })).status, 401)
+      assertContains(text, say('openid.choose.byLink', { name }))
+    })
+  }
+
+  test('is set by the mailed link, after which the password reconnects the provider', async t => {
+    const { client, user } = await reauthenticate(t, site)
+    assert.ok(findTags(client.page, 'form').some(({ action }) => action === '/recuperar'))
+    await client.post('/recuperar', { email: String(client.hidden('email')) })
+    const link = await site.mailbox.resetLink(user.email)
+    await client.get(link)
+    assert.equal((await client.post(link, passwordForm)).status, 303)
+    await readPage(client, await signInAt(site, client, user))
+    assert.equal((await client.post('/login/openid/join', { password })).headers.location, '/carrinho/')
+  })
+
+  test('needs a link from the operator where the site sends no mail', async t => {
+    const { client, text } = await reauthenticate(t, siteWithoutMail)
+    assertContains(text, say('forgotten.ask'))
+    assert.ok(!findTags(client.page, 'form').some(({ action }) => action === '/recuperar'))
+  })
+})
+
+describe('OpenID sign-ins in several tabs', () => {
+  const start = async (client: Client, next: string) =>
+    (await client.get(`/login/openid?next=${encodeURIComponent(next)}`)).headers.location
+
+  for (const [title, order] of [
+    ['in order', [0, 1]],
+    ['in reverse order', [1, 0]]
+  ] as const) {
+    test(`both succeed when they finish ${title}, each at its own page`, async t => {
+      const [client, user] = [new Client(t, site.server), newUser()]
+      const pages = ['/listas/', '/conta']
+      const urls = await Promise.all(pages.map(page => start(client, page)))
+      for (const tab of order) {
+        assert.equal((await client.get(site.provider.authorize(urls[tab], user))).headers.location, pages[tab])
+      }
+      assert.deepEqual(
+        [...client.cookies.keys()].filter(cookie => cookie.includes('openid')),
+        []
+      )
+    })
+  }
+
+  test('the second leaves the forms of the first tab valid', async t => {
+    const [client, user] = [new Client(t, site.server), newUser()]
+    const [first, second] = [await start(client, '/carrinho/'), await start(client, '/carrinho/')]
+    await readPage(client, await client.get(site.provider.authorize(first, user)))
+    await client.get(site.provider.authorize(second, user))
+    assert.equal((await client.addItem()).status, 303)
+  })
+
+  test('a callback with an unknown state does not end a sign-in in progress', async t => {
+    const client = new Client(t, site.server)
+    const url = await start(client, '/listas/')
+    await client.get('/login/openid/callback?state=unknown&code=unknown')
+    assert.equal((await client.get(site.provider.authorize(url, newUser()))).headers.location, '/listas/')
+  })
+
+  test('abandoned sign-ins are evicted before their cookies exceed the 8 KB that proxies accept', async t => {
+    const client = new Client(t, site.server)
+    const urls = []
+    for (let count = 0; count < 40; count++) urls.push(await start(client, '/listas/'))
+    assert.ok([...client.cookies].join().length < 6000)
+    assert.equal((await client.get(site.provider.authorize(urls.at(-2), newUser()))).headers.location, '/listas/')
+  })
+})
+
+forEachEngine('an OpenID user without an email claim', engine => {
+  const site = mockSite(engine, { hasMail: false })
+
+  async function openEmailPage(t: TestContext, sub: string = randomUUID()): Promise<Client> {
+    const client = new Client(t, site.server)
+    const reply = await signInAt(site, client, { sub, name: 'Rui', email_verified: true }, '/login/openid?next=/conta')
+    assert.equal(reply.headers.location, EMAIL_PAGE)
+    await client.get(EMAIL_PAGE)
+    return client
+  }
+
+  test('types an address once and gets an account, and the missing claim is logged', async t => {
+    const [sub, { email }] = [randomUUID(), newAccount()]
+    const client = await openEmailPage(t, sub)
+    assertContains(await readPage(client, await client.post(EMAIL_PAGE, { email })), `Rui · ${email}`)
+    await seeLog(site, '"claim":"email"')
+    const phone = new Client(t, site.server)
+    assertContains(await readPage(phone, await signInAt(site, phone, { sub }, '/login/openid?next=/conta')), email)
+  })
+
+  test('is never connected to an existing account by the typed address', async t => {
+    const { account } = await signedIn(t, site.server)
+    const openIdUser = newUser()
+    await signInAt(site, new Client(t, site.server), openIdUser)
+    const client = await openEmailPage(t)
+    for (const email of [account.email.toUpperCase(), openIdUser.email]) {
+      const reply = await client.post(EMAIL_PAGE, { email })
+      assert.equal(reply.status, 400)
+      assertContains(visibleText(reply.text), say('openid.email.taken', { name }))
+    }
+    await client.post('/login/openid/join', { password: account.password })
+    assert.equal(await client.isSignedIn(), false)
+  })
+
+  test('gets an invalid or mistyped address back with an error', async t => {
+    const client = await openEmailPage(t)
+    for (const [email, error] of [
+      ['rui', say('field.email')],
+      ['rui@gmial.com', say('email.meant', { email: 'rui@gmail.com' })]
+    ] as const) {
+      const reply = await client.post(EMAIL_PAGE, { email, ask: '1' })
+      assert.equal(reply.status, 400)
+      assertContains(visibleText(reply.text), error)
+      assert.equal(client.hidden('email'), email)
+    }
+    const reply = await client.post(EMAIL_PAGE, { email: 'rui@gmial.com', sure: 'rui@gmail.com' })
+    assertContains(await readPage(client, reply), 'rui@gmail.com')
+  })
+
+  test('cannot sign in, or create a second account, with a copy of the cookie of that step', async t => {
+    const client = await openEmailPage(t)
+    const copy = new Map(client.cookies)
+    const [{ email }, other] = [newAccount(), newAccount()]
+    await client.post(EMAIL_PAGE, { email })
+    for (const typed of [email, other.email]) {
+      const thief = new Client(t, site.server)
+      for (const [cookie, value] of copy) thief.cookies.set(cookie, value)
+      await thief.get(EMAIL_PAGE)
+      await thief.post(EMAIL_PAGE, { email: typed })
+      assert.equal(await thief.isSignedIn(), false)
+    }
+    await new Client(t, site.server).signup(other)
+  })
+})
+
+describe('with SIGNUP=closed, an OpenID user without an email claim', () => {
+  const site = mockSite('sqlite', { hasMail: false, env: { SIGNUP: 'closed' } })
+
+  test('is asked for an address only with an invitation that is still open', async t => {
+    const client = new Client(t, site.server)
+    assertContains(await readPage(client, await signInAt(site, client, { sub: 'rui' })), say('openid.closed'))
+
+    const owner = new Client(t, site.server)
+    await owner.login(await flaskAccount(site.database))
+    const from = `/login/openid?next=${await invite(owner)}`
+    assert.equal((await signInAt(site, client, { sub: 'rui' }, from)).headers.location, EMAIL_PAGE)
+    await client.get(EMAIL_PAGE)
+    await site.database.query('delete from invitations')
+    const reply = await client.post(EMAIL_PAGE, { email: newAccount().email })
+    assertContains(await readPage(client, reply), say('openid.closed'))
+  })
+})
+
+describe('an OpenID provider without a UserInfo endpoint', () => {
+  test('signs in a user whose ID token has no email claim', async t => {
+    const mock = await startMockProvider(t)
+    mock.metadata = { userinfo_endpoint: undefined }
+    assert.equal((await signInDirectly(mock)).subject, 'ana')
+  })
+})
