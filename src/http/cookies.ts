@@ -1,6 +1,13 @@
 import { createHmac, hkdfSync, timingSafeEqual } from 'node:crypto'
 import type { FastifyReply, FastifyRequest } from 'fastify'
 
+declare module 'fastify' {
+  interface FastifyRequest {
+    /** Whether the session was started on a shared computer, where nothing may outlive the browser. Still true once it has expired. */
+    isSharedComputer: boolean
+  }
+}
+
 /** Browsers take a cookie of this prefix from this very host only, over TLS, for the whole site: nobody else can set it. */
 const HOST_PREFIX = '__Host-'
 
@@ -45,10 +52,11 @@ const WHOLE_SITE = { path: '/', httpOnly: true, sameSite: 'lax' } as const
 /**
  * By this host's own name for it.
  * @param value of characters that need no escaping
- * @param maxAgeSeconds until the browser is closed when left out
+ * @param maxAgeSeconds until the browser is closed when left out, and always on a shared computer
  */
 export function setCookie(reply: FastifyReply, name: string, value: string, maxAgeSeconds?: number): void {
-  const age = maxAgeSeconds === undefined ? {} : { maxAge: maxAgeSeconds }
+  const endsWithBrowser = maxAgeSeconds === undefined || (maxAgeSeconds > 0 && reply.request.isSharedComputer)
+  const age = endsWithBrowser ? {} : { maxAge: maxAgeSeconds }
   reply.setCookie(fullName(reply.request, name), value, { ...WHOLE_SITE, secure: isSecure(reply.request), ...age })
 }
 

@@ -26,6 +26,7 @@ export function knownBrowsers(app: FastifyInstance, { config }: { config: Config
 }
 
 export function rememberBrowser(request: FastifyRequest, reply: FastifyReply, { account, mark }: Recognised): void {
+  if (request.isSharedComputer) return
   const others = proofsOf(request).filter(({ accountId }) => accountId !== account.id)
   keep(request, reply, [{ accountId: account.id, mark, nonce: newSecret() }, ...others].slice(0, MAX_ACCOUNTS))
 }

@@ -41,6 +41,17 @@ declare module 'fastify' {
   }
 }
 
+/** Marks the id of a session on a shared computer. The id is signed and hashed, so the mark cannot be removed. */
+const SHARED_PREFIX = 'shared--'
+/** A browser that restores its tabs restores session cookies too, so the server ends such a session as well. */
+const SHARED_MAX_AGE_MS = 12 * 60 * 60_000
+
+const isSharedId = (id: string): boolean => id.startsWith(SHARED_PREFIX)
+
+/** Both kinds have the 32 characters that the cookie's format requires. */
+const createSessionId = (isShared: boolean): string =>
+  isShared ? SHARED_PREFIX + randomBytes(18).toString('base64url') : randomBytes(24).toString('base64url')
+
 /** Sessions in the database, found by a signed cookie. */
 export async function session(
   app: FastifyInstance,
@@ -50,6 +61,7 @@ export async function session(
 
   app.decorateRequest('outage', undefined)
   app.decorateRequest('sessionProofs')
+  app.decorateRequest('isSharedComputer', false)
   app.decorateRequest('account', {
     getter() {
       return this.session?.signedIn?.account
@@ -65,6 +77,7 @@ export async function session(
   // this host. So it sees the first id that was proven, and is asked below for the others.
   app.addHook('onRequest', (request, _reply, done) => {
     request.sessionProofs = cookies.proofsIn(request)
+    request.isSharedComputer = request.sessionProofs.some(({ id }) => isSharedId(id))
     const [first] = request.sessionProofs
     const isAsked = first !== undefined && !request.outage
     request.cookies = isAsked ? { [SESSION_COOKIE]: first.id } : {}
@@ -76,7 +89,8 @@ export async function session(
     cookieName: SESSION_COOKIE,
     cookie: { secure: 'auto' },
     // With a route, so that a balancer that is sticky by it can read it off the cookie.
-    idGenerator: () => randomBytes(24).toString('base64url') + (config.serverRoute ? `.${config.serverRoute}` : ''),
+    idGenerator: request =>
+      createSessionId(request?.isSharedComputer === true) + (config.serverRoute ? `.${config.serverRoute}` : ''),
     rolling: false,
     saveUninitialized: false,
     store: databaseSessions(store, config, logBackgroundFailure(app, 'a session was not touched'))
@@ -109,12 +123,18 @@ export async function session(
     if (request.outage) return
     if (found) request.session = found.session
     else if (request.account) await open(request, NOBODY)
+    if (found) request.isSharedComputer = isSharedId(found.proof.id)
     request.sessionProofs = found ? [found.proof] : []
   })
 
   app.addHook('preValidation', (request, _reply, done) => {
     if (request.outage && !request.routeOptions.config.worksInOutage) done(request.outage as Error)
     else done()
+  })
+
+  app.addHook('onSend', (request, reply, _payload, done) => {
+    if (request.isSharedComputer) reply.header('cache-control', 'no-store')
+    done()
   })
 
   // Signed, and by a name that no other host can set, which the library has no option for.
@@ -136,18 +156,23 @@ export function sessionHere({ account, session }: FastifyRequest): string {
 
 /** Restores the session if `act` fails. Otherwise the library would save the new one while the answer is sent. */
 async function change(request: FastifyRequest, act: () => Promise<void>): Promise<void> {
-  const earlier = request.session
+  const { session, isSharedComputer } = request
   try {
     await askFor(request.account && request, act)
   } catch (error) {
-    request.session = earlier
+    Object.assign(request, { session, isSharedComputer })
     throw error
   }
 }
 
-/** Signs the account in under a fresh session id. The row is written by then. @throws AppError when it could not be */
-export const signIn = (request: FastifyRequest, account: Account): Promise<void> =>
+/**
+ * Signs the account in under a fresh session id. The row is written by then.
+ * @param isShared whether this is a shared computer; by default the choice of the session that is replaced
+ * @throws AppError when it could not be
+ */
+export const signIn = (request: FastifyRequest, account: Account, isShared = request.isSharedComputer): Promise<void> =>
   change(request, async () => {
+    request.isSharedComputer = isShared
     await request.session.regenerate()
     const { session, headers, ip } = request
     const userAgent = (headers['user-agent'] ?? '').replace(/[^\x20-\x7e]/g, '').slice(0, 255)
@@ -190,13 +215,16 @@ function askFor<R>(request: FastifyRequest | undefined, call: () => R): R {
 /** The database's sessions as the library asks for them. Who is not signed in has no row, and costs the database nothing. */
 function databaseSessions(store: Store, config: Config, report: (error: unknown) => void): SessionStore {
   const { sessionMaxAgeMs, sessionIdleMs, serverName: madeOn } = config
-  const expiry = (createdAt: number, now: number) => Math.min(createdAt + sessionMaxAgeMs, now + sessionIdleMs)
+  const expiry = (id: string, createdAt: number, now: number) => {
+    const maxAgeMs = isSharedId(id) ? Math.min(sessionMaxAgeMs, SHARED_MAX_AGE_MS) : sessionMaxAgeMs
+    return Math.min(createdAt + maxAgeMs, now + sessionIdleMs)
+  }
   const touchAfterMs = Math.min(60 * 60_000, sessionIdleMs / 10)
 
   /** In the background: whoever asked does not wait, and if it fails the next request tries again. */
-  const touch = (idHash: string, createdAt: number, now: number) => {
+  const touch = (idHash: string, now: number, expiresAt: number) => {
     const job = store.beginJob('session touch')
-    job.repeatable(() => store.sessions.touch(job, idHash, now, expiry(createdAt, now))).catch(report)
+    job.repeatable(() => store.sessions.touch(job, idHash, now, expiresAt)).catch(report)
   }
 
   return {
@@ -208,7 +236,7 @@ function databaseSessions(store: Store, config: Config, report: (error: unknown)
         const row = await store.sessions.findLive(request.db, idHash, now)
         if (!row) return null
         const { accountId, name, email, madeOn, createdAt, lastSeenAt } = row
-        if (now - lastSeenAt > touchAfterMs) touch(idHash, createdAt, now)
+        if (now - lastSeenAt > touchAfterMs) touch(idHash, now, expiry(id, createdAt, now))
         return {
           cookie: { originalMaxAge: null },
           signedIn: { account: { id: accountId, name, email }, madeOn, createdAt }
@@ -227,7 +255,7 @@ function databaseSessions(store: Store, config: Config, report: (error: unknown)
       const db = asking?.db
       if (!db || !signedIn) return done()
       const { account, createdAt } = signedIn
-      const times = { createdAt, lastSeenAt: createdAt, expiresAt: expiry(createdAt, createdAt) }
+      const times = { createdAt, lastSeenAt: createdAt, expiresAt: expiry(id, createdAt, createdAt) }
       const row = { idHash: sessionHash(id), accountId: account.id, madeOn, ...times, ...device }
       const add = () =>
         store.sessions.add(db, row).catch(error => {

@@ -120,6 +120,7 @@ export async function views(
       path: pagePath(request),
       csrfToken: this.formToken(),
       account: account ? { id: account.id, name: account.name, email: account.email } : null,
+      isSharedComputer: request.isSharedComputer,
       server: lifecycle.serverName,
       lastList: account && lastListOf(request, account.id) !== undefined ? '/listas/ultima' : '/carrinho/',
       serverLine: config.serverLine,

@@ -85,6 +85,34 @@ describe('signing in at a provider', suiteOptions, () => {
     await page.getByText(say('flash.openidJoined', { name })).waitFor()
   })
 
+  test('the shared-computer checkbox applies to the provider’s button, without scripts', async t => {
+    const { email } = newAccount()
+    provider.add(email, { email, email_verified: true })
+    const page = await openPage(t, site, { javaScriptEnabled: false, visits: provider.issuer })
+    await page.goto('/login')
+    await page.getByLabel(say('login.shared')).check()
+    await page.getByRole('link', { name: say('openid.enter', { name }) }).click()
+    await page.getByLabel('User').fill(email)
+    await page.getByRole('button', { name: 'Continue' }).click()
+    await quickField(page).waitFor()
+    const cookies = await page.context().cookies(site.server.url)
+    assert.deepEqual(
+      cookies.filter(({ expires }) => expires !== -1),
+      []
+    )
+  })
+
+  test('asks for a missing e-mail address on an accessible page that fits a phone', async t => {
+    const page = await openPage(t, site, { viewport: { width: 360, height: 740 }, visits: provider.issuer })
+    await page.goto('/login/openid')
+    await page.getByLabel('User').fill(provider.add('rui', { name: 'Rui' }))
+    await page.getByRole('button', { name: 'Continue' }).click()
+    await page.getByLabel(say('label.email')).fill(newAccount().email)
+    assert.deepEqual([await smallTargets(page), await outgrownElements(page), await axeFindings(page)], [[], [], []])
+    await page.getByRole('button', { name: say('signup.title') }).click()
+    await page.getByText(say('flash.signedUp', { name: 'Rui' })).waitFor()
+  })
+
   test('works beside the worker that keeps lists, and asks nobody twice whom the provider knows still', async t => {
     const { email } = newAccount()
     provider.add(email, { email, email_verified: true, name: 'Ana' })

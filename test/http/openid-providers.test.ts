@@ -81,17 +81,165 @@ async function signInDirectly(mock: MockProvider, clientSecret = String(mock.env
   return provider.recognise(mock.authorize(url.href, { sub: 'ana' }).split('?')[1] ?? '', question)
 }
 
-const site = mockSite('sqlite')
+describe('with a mock provider', () => {
+  const site = mockSite('sqlite')
 
-describe('OpenID client authentication', () => {
-  test('a provider that does not decode Basic credentials accepts an id and a secret with - . _ ~', async t => {
-    const client = new Client(t, site.server)
-    assert.equal((await signInAt(site, client, newUser())).headers.location, '/carrinho/')
+  describe('OpenID client authentication', () => {
+    test('a provider that does not decode Basic credentials accepts an id and a secret with - . _ ~', async t => {
+      const client = new Client(t, site.server)
+      assert.equal((await signInAt(site, client, newUser())).headers.location, '/carrinho/')
+    })
+
+    test('reserved characters in a client secret are form-encoded', async () => {
+      await assert.rejects(signInDirectly(site.provider, "a:b+c d%é!*'()"), /invalid_client/)
+      assert.equal(site.provider.credentials.split(':')[1], 'a%3Ab%2Bc+d%25%C3%A9%21%2A%27%28%29')
+    })
   })
 
-  test('reserved characters in a client secret are form-encoded', async () => {
-    await assert.rejects(signInDirectly(site.provider, "a:b+c d%é!*'()"), /invalid_client/)
-    assert.equal(site.provider.credentials.split(':')[1], 'a%3Ab%2Bc+d%25%C3%A9%21%2A%27%28%29')
+  describe('the first password of an OpenID account', () => {
+    const siteWithoutMail = mockSite('sqlite', { hasMail: false })
+
+    /** Signs up, then signs in again from the account page, and opens the page that this leads to. */
+    async function reauthenticate(t: TestContext, at: MockSite, claims: Claims = {}) {
+      const [client, user] = [new Client(t, at.server), newUser()]
+      await signInAt(at, client, user)
+      const text = await readPage(client, await signInAt(at, client, { ...user, ...claims }, '/conta/openid/entrar'))
+      return { client, user, text }
+    }
+
+    for (const [title, claims] of [
+      ['without auth_time', {}],
+      ['with an old auth_time', { auth_time: Math.floor(Date.now() / 1000) - 3600 }]
+    ] as const) {
+      test(`cannot be set after a token ${title}, and a reset link is offered`, async t => {
+        const { client, user, text } = await reauthenticate(t, site, claims)
+        await client.post('/conta/openid/palavra-passe', passwordForm)
+        assert.equal((await new Client(t, site.server).tryLogin({ ...user, password })).status, 401)
+        assertContains(text, say('openid.choose.byLink', { name }))
+      })
+    }
+
+    test('is set by the mailed link, after which the password reconnects the provider', async t => {
+      const { client, user } = await reauthenticate(t, site)
+      assert.ok(findTags(client.page, 'form').some(({ action }) => action === '/recuperar'))
+      await client.post('/recuperar', { email: String(client.hidden('email')) })
+      const link = await site.mailbox.resetLink(user.email)
+      await client.get(link)
+      assert.equal((await client.post(link, passwordForm)).status, 303)
+      await readPage(client, await signInAt(site, client, user))
+      assert.equal((await client.post('/login/openid/join', { password })).headers.location, '/carrinho/')
+    })
+
+    test('needs a link from the operator where the site sends no mail', async t => {
+      const { client, text } = await reauthenticate(t, siteWithoutMail)
+      assertContains(text, say('forgotten.ask'))
+      assert.ok(!findTags(client.page, 'form').some(({ action }) => action === '/recuperar'))
+    })
+  })
+
+  describe('OpenID sign-ins in several tabs', () => {
+    const start = async (client: Client, next: string) =>
+      (await client.get(`/login/openid?next=${encodeURIComponent(next)}`)).headers.location
+
+    for (const [title, order] of [
+      ['in order', [0, 1]],
+      ['in reverse order', [1, 0]]
+    ] as const) {
+      test(`both succeed when they finish ${title}, each at its own page`, async t => {
+        const [client, user] = [new Client(t, site.server), newUser()]
+        const pages = ['/listas/', '/conta']
+        const urls = await Promise.all(pages.map(page => start(client, page)))
+        for (const tab of order) {
+          assert.equal((await client.get(site.provider.authorize(urls[tab], user))).headers.location, pages[tab])
+        }
+        assert.deepEqual(
+          [...client.cookies.keys()].filter(cookie => cookie.includes('openid')),
+          []
+        )
+      })
+    }
+
+    test('the second leaves the forms of the first tab valid', async t => {
+      const [client, user] = [new Client(t, site.server), newUser()]
+      const [first, second] = [await start(client, '/carrinho/'), await start(client, '/carrinho/')]
+      await readPage(client, await client.get(site.provider.authorize(first, user)))
+      await client.get(site.provider.authorize(second, user))
+      assert.equal((await client.addItem()).status, 303)
+    })
+
+    test('a callback with an unknown state does not end a sign-in in progress', async t => {
+      const client = new Client(t, site.server)
+      const url = await start(client, '/listas/')
+      await client.get('/login/openid/callback?state=unknown&code=unknown')
+      assert.equal((await client.get(site.provider.authorize(url, newUser()))).headers.location, '/listas/')
+    })
+
+    test('abandoned sign-ins are evicted before their cookies exceed the 8 KB that proxies accept', async t => {
+      const client = new Client(t, site.server)
+      const urls = []
+      for (let count = 0; count < 40; count++) urls.push(await start(client, '/listas/'))
+      assert.ok([...client.cookies].join().length < 6000)
+      assert.equal((await client.get(site.provider.authorize(urls.at(-2), newUser()))).headers.location, '/listas/')
+    })
+  })
+
+  describe('an OpenID sign-in on a shared computer', () => {
+    const from = '/login/openid?shared=1'
+
+    function assertShared({ headers }: Reply): void {
+      const cookies = headers['set-cookie'] ?? []
+      assert.ok(cookies.some(line => line.startsWith('carrinho_session=')))
+      assert.deepEqual(
+        cookies.filter(line => /Max-Age=[1-9]/.test(line)),
+        []
+      )
+    }
+
+    test('sets no persistent cookie for a new or a known user, or with a first password', async t => {
+      const [client, user] = [new Client(t, site.server), newUser()]
+      assertShared(await signInAt(site, new Client(t, site.server), user, from))
+      assertShared(await signInAt(site, client, user, from))
+      await readPage(
+        client,
+        await signInAt(site, client, { ...user, auth_time: Date.now() / 1000 }, '/conta/openid/entrar')
+      )
+      assertShared(await client.post('/conta/openid/palavra-passe', passwordForm))
+    })
+
+    test('keeps the choice through the pages for an e-mail address and for a password', async t => {
+      const { account } = await signedIn(t, site.server)
+      for (const [claims, form] of [
+        [{ sub: randomUUID() }, { email: newAccount().email }],
+        [{ ...newUser(), email: account.email }, { password: account.password }]
+      ] as const) {
+        const client = new Client(t, site.server)
+        const reply = await signInAt(site, client, claims, from)
+        assert.doesNotMatch(String(reply.headers['set-cookie']), /Max-Age=[1-9]/)
+        await readPage(client, reply)
+        assertShared(await client.post(String(reply.headers.location), form))
+      }
+    })
+
+    test('keeps the choice when the user connects the provider from the account page', async t => {
+      const [client, account] = [new Client(t, site.server), newAccount()]
+      await client.get('/signup')
+      await client.post('/signup', { ...account, shared: '1' })
+      await readPage(client, await signInAt(site, client, newUser(), '/conta/openid/entrar'))
+      assertShared(await client.post('/login/openid/join', { password: account.password }))
+    })
+
+    test('replaces a persistent session that another tab has started', async t => {
+      const [client, user] = [new Client(t, site.server), newUser()]
+      const { headers } = await client.get(from)
+      await signInAt(site, client, user)
+      assertShared(await client.get(site.provider.authorize(headers.location, user)))
+    })
+
+    test('returns to a login page with the box ticked if it fails', async t => {
+      const client = new Client(t, site.server)
+      await readPage(client, await signInAt(site, client, { ...newUser(), aud: 'another client' }, from))
+      assert.match(client.page, /name="shared"[^>]* checked/)
+    })
   })
 })
 
@@ -118,93 +266,6 @@ describe('an OpenID issuer mismatch', () => {
     await signInAt(site, new Client(t, site.server), { ...user, iss: `${other}-token` })
     await seeLog(site, 'openid.failed', `expected issuer ${site.provider.issuer}, got ${other}-token`)
     assert.ok(!site.server.logs.join().includes(user.email))
-  })
-})
-
-describe('the first password of an OpenID account', () => {
-  const siteWithoutMail = mockSite('sqlite', { hasMail: false })
-
-  /** Signs up, then signs in again from the account page, and opens the page that this leads to. */
-  async function reauthenticate(t: TestContext, at: MockSite, claims: Claims = {}) {
-    const [client, user] = [new Client(t, at.server), newUser()]
-    await signInAt(at, client, user)
-    const text = await readPage(client, await signInAt(at, client, { ...user, ...claims }, '/conta/openid/entrar'))
-    return { client, user, text }
-  }
-
-  for (const [title, claims] of [
-    ['without auth_time', {}],
-    ['with an old auth_time', { auth_time: Math.floor(Date.now() / 1000) - 3600 }]
-  ] as const) {
-    test(`cannot be set after a token ${title}, and a reset link is offered`, async t => {
-      const { client, user, text } = await reauthenticate(t, site, claims)
-      await client.post('/conta/openid/palavra-passe', passwordForm)
-      assert.equal((await new Client(t, site.server).tryLogin({ ...user, password })).status, 401)
-      assertContains(text, say('openid.choose.byLink', { name }))
-    })
-  }
-
-  test('is set by the mailed link, after which the password reconnects the provider', async t => {
-    const { client, user } = await reauthenticate(t, site)
-    assert.ok(findTags(client.page, 'form').some(({ action }) => action === '/recuperar'))
-    await client.post('/recuperar', { email: String(client.hidden('email')) })
-    const link = await site.mailbox.resetLink(user.email)
-    await client.get(link)
-    assert.equal((await client.post(link, passwordForm)).status, 303)
-    await readPage(client, await signInAt(site, client, user))
-    assert.equal((await client.post('/login/openid/join', { password })).headers.location, '/carrinho/')
-  })
-
-  test('needs a link from the operator where the site sends no mail', async t => {
-    const { client, text } = await reauthenticate(t, siteWithoutMail)
-    assertContains(text, say('forgotten.ask'))
-    assert.ok(!findTags(client.page, 'form').some(({ action }) => action === '/recuperar'))
-  })
-})
-
-describe('OpenID sign-ins in several tabs', () => {
-  const start = async (client: Client, next: string) =>
-    (await client.get(`/login/openid?next=${encodeURIComponent(next)}`)).headers.location
-
-  for (const [title, order] of [
-    ['in order', [0, 1]],
-    ['in reverse order', [1, 0]]
-  ] as const) {
-    test(`both succeed when they finish ${title}, each at its own page`, async t => {
-      const [client, user] = [new Client(t, site.server), newUser()]
-      const pages = ['/listas/', '/conta']
-      const urls = await Promise.all(pages.map(page => start(client, page)))
-      for (const tab of order) {
-        assert.equal((await client.get(site.provider.authorize(urls[tab], user))).headers.location, pages[tab])
-      }
-      assert.deepEqual(
-        [...client.cookies.keys()].filter(cookie => cookie.includes('openid')),
-        []
-      )
-    })
-  }
-
-  test('the second leaves the forms of the first tab valid', async t => {
-    const [client, user] = [new Client(t, site.server), newUser()]
-    const [first, second] = [await start(client, '/carrinho/'), await start(client, '/carrinho/')]
-    await readPage(client, await client.get(site.provider.authorize(first, user)))
-    await client.get(site.provider.authorize(second, user))
-    assert.equal((await client.addItem()).status, 303)
-  })
-
-  test('a callback with an unknown state does not end a sign-in in progress', async t => {
-    const client = new Client(t, site.server)
-    const url = await start(client, '/listas/')
-    await client.get('/login/openid/callback?state=unknown&code=unknown')
-    assert.equal((await client.get(site.provider.authorize(url, newUser()))).headers.location, '/listas/')
-  })
-
-  test('abandoned sign-ins are evicted before their cookies exceed the 8 KB that proxies accept', async t => {
-    const client = new Client(t, site.server)
-    const urls = []
-    for (let count = 0; count < 40; count++) urls.push(await start(client, '/listas/'))
-    assert.ok([...client.cookies].join().length < 6000)
-    assert.equal((await client.get(site.provider.authorize(urls.at(-2), newUser()))).headers.location, '/listas/')
   })
 })
 

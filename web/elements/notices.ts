@@ -1,8 +1,9 @@
 // The notices above a list (`#questions`). Each stays until its cause is gone or the user has dealt with it.
 
-import type { Entry } from '../outbox/entry.ts'
+import { type Entry, isPending } from '../outbox/entry.ts'
 import { goToLogin, onOutboxChange, outbox, store } from '../outbox/page.ts'
 import { isHeld, isStuck } from '../outbox/schedule.ts'
+import { isSharedComputer } from '../shared/account.ts'
 import { get, make, makeButton } from '../shared/dom.ts'
 import type { SiteState } from '../shared/probe.ts'
 import { languageOfPage, say } from '../shared/texts.ts'
@@ -57,7 +58,9 @@ function describePage(): HTMLElement[] {
       )
     )
   }
-  if (store.volatile.length > 0) lines.push(createLine('wrong', say('list.js.notLasting')))
+  // On a shared computer every change is volatile, which matters only when one has to wait.
+  const isAtRisk = (entry: Entry) => !isSharedComputer() || (isPending(entry) && entry.hasWaited)
+  if (store.volatile.some(isAtRisk)) lines.push(createLine('wrong', say('list.js.notLasting')))
   if (outbox.isPaused) {
     const { pending } = outbox
     const resume = pending.length > 0 && button(say('list.js.sendAnyway'), () => outbox.resume())

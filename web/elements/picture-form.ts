@@ -1,6 +1,6 @@
 import { newEntry } from '../outbox/entry.ts'
 import { EntryStore } from '../outbox/storage.ts'
-import { accountOfPage, signIn } from '../shared/account.ts'
+import { accountOfPage, isSharedComputer, signIn } from '../shared/account.ts'
 import { get, make, parsePage } from '../shared/dom.ts'
 import { mintKey } from '../shared/keys.ts'
 import { isOurPage, isSignedOut, requestSite } from '../shared/request.ts'
@@ -64,12 +64,12 @@ class PictureForm extends HTMLElement {
     document.dispatchEvent(new Event('entry-added'))
   }
 
-  /** Stores the picture in the outbox under the same key, as the first try may have succeeded. False if storage is off. */
+  /** Stores the picture in the outbox under the same key, as the first try may have succeeded. False if it was not stored. */
   private async keep(address: string, key: string, content: Blob): Promise<boolean> {
     const list = listOf(address)
     const what = { account: accountOfPage(), list, action: address.slice(list.length + 1), fields: {} }
     const entry = newEntry({ ...what, name: this.getAttribute('name') ?? '', file: { name: this.input.name, content } })
-    const store = new EntryStore()
+    const store = new EntryStore(isSharedComputer())
     await store.add({ ...entry, key })
     const isStored = store.volatile.length === 0
     store.close()

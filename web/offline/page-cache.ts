@@ -48,6 +48,8 @@ export async function updatePageCache(url: string, response: Response, requested
   const page = await readResponse(response)
   const [, account] = /<body[^>]* data-user="(\d+)"/.exec(page.text) ?? []
   if (account === undefined || !isOurPage(page)) return
+  // An earlier session may have installed the worker on what is now a shared computer.
+  if (/<body[^>]* data-shared/.test(page.text)) return deletePages()
   await deletePages(PAGES + account)
   const { origin, pathname, search } = new URL(url)
   const version = readVersion(page.text)

@@ -1,4 +1,4 @@
-import { accountOfPage, signIn, takeToken } from '../shared/account.ts'
+import { accountOfPage, isSharedComputer, signIn, takeToken } from '../shared/account.ts'
 import type { ListCopy } from './effects.ts'
 import { type Entry, isReceipt } from './entry.ts'
 import { MAX_PENDING, Outbox } from './outbox.ts'
@@ -14,7 +14,7 @@ const listeners: (() => void)[] = []
 /** Calls `listener` whenever the outbox's entries or its state may have changed. */
 export const onOutboxChange = (listener: () => void): void => void listeners.push(listener)
 
-export const store = new EntryStore()
+export const store = new EntryStore(isSharedComputer())
 
 /** The outbox of the page's account, or of guests. */
 export const outbox = new Outbox(document.querySelector('guest-list') ? GUEST : accountOfPage(), store, {
@@ -34,7 +34,18 @@ export const outbox = new Outbox(document.querySelector('guest-list') ? GUEST : 
 export const hasUnstoredEntries = (): boolean => !store.volatile.every(isReceipt)
 
 /** The login says whether something waits for it. Where somebody else is signed in, the next page does. */
-export const goToLogin = (): void => signIn(outbox.pending.length > 0 ? !hasUnstoredEntries() : undefined)
+export function goToLogin(): void {
+  removeEventListener('beforeunload', confirmLeaving)
+  signIn(outbox.pending.length > 0 ? !hasUnstoredEntries() : undefined)
+}
+
+/** Makes the browser ask before it leaves a page whose unsent changes exist only in memory. */
+function confirmLeaving(event: BeforeUnloadEvent): void {
+  if (outbox.pending.every(({ id }) => id !== undefined)) return
+  event.preventDefault()
+  // Chrome before 119 ignores `preventDefault`.
+  event.returnValue = true
+}
 
 /** Uses Background Sync, where it exists, so that the worker sends the entries even after the page is closed. */
 async function sendInBackground(): Promise<void> {
@@ -66,6 +77,7 @@ export function pruneReceipts({ paths, requestedAt }: ListCopy): Promise<void> {
 /** Sends what waits: now, and whenever there may be a connection again. */
 export function startOutbox(): void {
   if (!outbox.account) return
+  if (isSharedComputer()) addEventListener('beforeunload', confirmLeaving)
   const send = () => {
     // Sending may have to wait for another tab's lock.
     void store.read()

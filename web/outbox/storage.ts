@@ -46,6 +46,7 @@ function compare(stored: Entries, wanted: Entries): { changed: Entries; deleted:
  */
 export class EntryStore {
   hasReadFailed = false
+  private readonly isShared: boolean
   private readonly listeners: (() => void)[] = []
   private readonly database = new Database()
   private readonly channel =
@@ -57,7 +58,12 @@ export class EntryStore {
   private isOutdated = true
   private queue: Promise<unknown> = Promise.resolve()
 
-  constructor() {
+  /**
+   * @param isShared keeps new entries and all receipts in memory. Entries that an earlier session stored are still read, and stay
+   * stored until they are sent or discarded.
+   */
+  constructor(isShared = false) {
+    this.isShared = isShared
     this.channel?.addEventListener('message', () => {
       this.isOutdated = true
       void this.read()
@@ -93,13 +99,14 @@ export class EntryStore {
   }
 
   get needsRetry(): boolean {
-    return !this.database.isDisabled && (this.hasReadFailed || this.unstored.size > 0)
+    return !this.database.isDisabled && (this.hasReadFailed || (this.unstored.size > 0 && !this.isShared))
   }
 
   /** Starts the write at once, as the page may be closing, unless that would overtake an entry that is not stored. */
   add(entry: Entry): Promise<void> {
     this.adding.set(entry.key, entry)
     const writing =
+      !this.isShared &&
       this.volatile.length === 0 &&
       this.database.transact('readwrite', async transaction => {
         const id = transaction.store.add(entry)
@@ -130,21 +137,27 @@ export class EntryStore {
     return this.enqueue(async () => {
       const written = await this.database.transact('readwrite', async ({ store }) => {
         const stored = (await store.getAll()).map(fromRecord)
-        const wanted = change(merge(stored, this.unstored))
+        const all = change(merge(stored, this.unstored))
+        const wanted = all.filter(entry => this.mayStore(entry))
         const { changed, deleted } = compare(stored, wanted)
         const [ids] = await Promise.all([
           Promise.all(changed.map(entry => store.put(toRecord(entry)))),
           ...deleted.map(({ id }) => store.delete(id as number))
         ])
         const entries = wanted.map(entry => (entry.id ? entry : { ...entry, id: ids[changed.indexOf(entry)] }))
-        return { entries, hasChanged: changed.length + deleted.length > 0 }
+        const volatile = all.filter(entry => !this.mayStore(entry))
+        return { entries, volatile, hasChanged: changed.length + deleted.length > 0 }
       })
       if (!written) return this.updateInMemory(change)
       this.stored = written.entries
-      this.unstored = new Map()
+      this.unstored = new Map(written.volatile.map(({ id: _, ...entry }) => [entry.key, entry]))
       this.hasReadFailed = this.isOutdated = false
       if (written.hasChanged) this.channel?.postMessage('changed')
     })
+  }
+
+  private mayStore(entry: Entry): boolean {
+    return !this.isShared || (entry.id !== undefined && !isReceipt(entry))
   }
 
   /** A full storage can still be read, and still deletes. */

@@ -4,6 +4,9 @@
  */
 export const accountOfPage = (): string => document.body.dataset.user ?? ''
 
+/** Whether the user signed in with "This is a shared computer", so that nothing of a list may be stored in the browser. */
+export const isSharedComputer = (): boolean => document.body.dataset.shared !== undefined
+
 /** The answers to these forms clear the browser's storage, unless the form says that changes wait in it. */
 export const endsSession = (path: string): boolean => ['/logout', '/conta/apagar'].includes(path)
 

@@ -1,9 +1,11 @@
+import { isSharedComputer } from './account.ts'
+
 /**
- * Registers the service worker, if the browser offers one: it needs HTTPS or localhost.
+ * Registers the service worker, if the browser offers one: it needs HTTPS or localhost. A shared computer gets none.
  * @param fetchRest fetches the scripts that the page otherwise loads on demand, so that they are cached too
  */
 export async function keepListsHere(fetchRest: () => Promise<unknown>): Promise<void> {
-  if (!('serviceWorker' in navigator)) return
+  if (!('serviceWorker' in navigator) || isSharedComputer()) return
   const { serviceWorker } = navigator
   const hasBegun = new Promise(begin => serviceWorker.addEventListener('controllerchange', begin, { once: true }))
   if (!(await serviceWorker.register('/worker.js'))) return

@@ -12,6 +12,7 @@ import { askToWait } from '../../http/refused-attempts.ts'
 import { nothingWrong, respond, setFlash, type Wrong } from '../../http/respond.ts'
 import { logSecurity } from '../../http/security-log.ts'
 import { signIn } from '../../http/session.ts'
+import { hasSharedChoice, withSharedChoice } from '../../http/shared-computer.ts'
 
 type KeptKey = 'login.kept' | 'login.notKept' | 'login.keptBoxes' | 'login.tooManyBoxes'
 
@@ -36,7 +37,7 @@ export function loginPage(app: FastifyInstance, { config, accounts }: { config: 
     reply.page('login', {
       kept,
       fields: loginForm.fields,
-      form: { email: typed(raw, 'email'), next: safeNext(raw.next) },
+      form: { email: typed(raw, 'email'), next: safeNext(raw.next), isShared: hasSharedChoice(raw) },
       ...wrong,
       hasMail: config.mail !== undefined
     })
@@ -49,12 +50,13 @@ export function loginPage(app: FastifyInstance, { config, accounts }: { config: 
       if (kept) setFlash(reply, { kind: 'info', key: kept })
       return reply.redirect(next, 302)
     }
+    const shared = request.isSharedComputer ? '1' : request.query.shared
     return respond(request, reply, {
-      page: () => show(reply, { next }, nothingWrong, kept)
+      page: () => show(reply, { next, shared }, nothingWrong, kept)
     })
   })
 
-  app.post('/login', { config: { form: loginForm } }, async (request, reply) => {
+  app.post('/login', { config: { form: withSharedChoice(loginForm) } }, async (request, reply) => {
     const fields = fieldsOf(request)
     const form = { error: 'login', page: (wrong: Wrong) => show(reply, fields, wrong) }
     const checked = loginForm.check(fields)
@@ -70,7 +72,7 @@ export function loginPage(app: FastifyInstance, { config, accounts }: { config: 
       logSecurity(request, 'login.failed', { account: result.accountId ?? null })
       return respond(request, reply, { ...form, status: 401, message: translateFor(request)('login.failed') })
     }
-    await signIn(request, result.account)
+    await signIn(request, result.account, hasSharedChoice(fields))
     rememberBrowser(request, reply, result)
     logSecurity(request, 'login')
     return respond(request, reply, { goTo: afterLogin(request, result.account.id, safeNext(fields.next)) })

@@ -13,6 +13,7 @@ import { askToWait } from '../../http/refused-attempts.ts'
 import { nothingWrong, respond, type Wrong } from '../../http/respond.ts'
 import { logSecurity } from '../../http/security-log.ts'
 import { signIn } from '../../http/session.ts'
+import { hasSharedChoice, withSharedChoice } from '../../http/shared-computer.ts'
 import { signupDoor } from '../../http/signup-door.ts'
 import type { Sharing } from '../../lists/sharing.ts'
 
@@ -30,7 +31,7 @@ export function signupPage(
   ) =>
     reply.page('signup', {
       fields: signupForm.fields,
-      form: { ...signupForm.typed(raw), next: safeNext(raw.next) },
+      form: { ...signupForm.typed(raw), next: safeNext(raw.next), isShared: hasSharedChoice(raw) },
       ...wrong,
       question,
       signupOpen
@@ -51,7 +52,7 @@ export function signupPage(
     return respond(request, reply, { page: () => show(reply, { next }, nothingWrong) })
   })
 
-  app.post('/signup', { config: { form: signupForm } }, async (request, reply) => {
+  app.post('/signup', { config: { form: withSharedChoice(signupForm) } }, async (request, reply) => {
     const fields = answered(fieldsOf(request))
     if (!(await mayJoin(request, fields.next))) {
       logSecurity(request, 'signup.closed')
@@ -76,7 +77,7 @@ export function signupPage(
       return askToWait(request, reply, result, 'signup.throttled', form())
     }
     const { account } = result
-    await signIn(request, account)
+    await signIn(request, account, hasSharedChoice(fields))
     rememberBrowser(request, reply, result)
     logSecurity(request, 'signup')
     return respond(request, reply, {

@@ -29,6 +29,8 @@ export const accounts: Texts<typeof pt> = {
   'login.keptBoxes':
     'The session ended before what you ticked was saved. Sign in to the same account and save it with one tap.',
   'login.tooManyBoxes': 'The session ended, and you ticked too many items to keep. Sign in and tick them again.',
+  'login.shared': 'This is a shared computer',
+  'login.shared.hint': 'You are signed out when the browser closes, and no list is stored in it.',
   'login.noAccount': 'No account yet?',
   'login.failed': 'Wrong email or password. Check both and try again.',
   'login.needed': 'Sign in to see your list.',

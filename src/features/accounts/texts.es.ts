@@ -31,6 +31,8 @@ export const accounts: Texts<typeof pt> = {
     'La sesión terminó antes de guardar lo que has marcado. Entra en la misma cuenta y guárdalo con un toque.',
   'login.tooManyBoxes':
     'La sesión ha terminado, y has marcado demasiados artículos para guardarlos. Entra y márcalos otra vez.',
+  'login.shared': 'Este ordenador es compartido',
+  'login.shared.hint': 'La sesión termina al cerrar el navegador, y las listas no se guardan en él.',
   'login.noAccount': '¿Todavía no tienes cuenta?',
   'login.failed': 'Correo o contraseña incorrectos. Revisa los dos e inténtalo otra vez.',
   'login.needed': 'Entra para ver tu lista.',

@@ -26,6 +26,8 @@ export const accounts = {
   'login.keptGone': 'As últimas alterações já não estão guardadas neste aparelho. Entre e veja como está a lista.',
   'login.keptBoxes': 'A sessão terminou antes de guardar o que marcou. Entre na mesma conta e guarde-o com um toque.',
   'login.tooManyBoxes': 'A sessão terminou, e marcou artigos a mais para os guardar. Entre e marque outra vez.',
+  'login.shared': 'Este computador é partilhado',
+  'login.shared.hint': 'A sessão termina ao fechar o navegador, e as listas não ficam guardadas nele.',
   'login.noAccount': 'Ainda não tem conta?',
   'login.failed': 'E-mail ou palavra-passe incorretos. Confirme os dois e tente outra vez.',
   'login.forgotten': 'Esqueceu-se da palavra-passe? Peça uma nova a quem gere este site.',

@@ -8,6 +8,8 @@ import type { Question } from './provider.ts'
 /** The choices that a user brings from the login page. */
 export interface LoginOptions {
   next: string
+  /** Whether this is a shared computer. Undefined keeps the choice of the current session. */
+  isShared?: boolean | undefined
 }
 
 /** The user is at the provider. */
@@ -99,7 +101,7 @@ export function openIdCookie(secrets: string[]) {
       const value = isShort ? whole : write({ ...kept, next: kept.next.split('?', 1)[0] ?? '' }, now)
       const name = kept.step === 'asked' ? getPendingName(kept.question.state) : COOKIE
       if (kept.step === 'asked') evictPending(reply, name.length + value.length)
-      setCookie(reply, name, value, KEPT_S)
+      setCookie(reply, name, value, 'isShared' in kept && kept.isShared ? undefined : KEPT_S)
     },
 
     /** Finds the pending request with this `state`, and deletes its cookie. */

@@ -12,6 +12,7 @@ import { askToWait } from '../../http/refused-attempts.ts'
 import { nothingWrong, respond, type Wrong } from '../../http/respond.ts'
 import { logSecurity } from '../../http/security-log.ts'
 import { signIn } from '../../http/session.ts'
+import { hasSharedChoice } from '../../http/shared-computer.ts'
 import { formatDuration } from '../../i18n/index.ts'
 import { isLonger, MAX_TEXT } from '../../text.ts'
 import type { LoginOptions } from './kept.ts'
@@ -98,7 +99,8 @@ export async function openIdLogin(site: FastifyInstance, parts: SignupDeps): Pro
     pages.get<{ Querystring: RawForm }>('/login/openid', async (request, reply) => {
       const next = safeNext(request.query.next)
       if (request.account) return reply.redirect(next, 302)
-      return sendToProvider(request, reply, parts, { next, back: loginPath({ next }) })
+      const options = { next, isShared: hasSharedChoice(request.query) }
+      return sendToProvider(request, reply, parts, { ...options, back: loginPath(options) })
     })
 
     pages.get<{ Querystring: RawForm }>(CALLBACK, async (request, reply) => {
@@ -106,7 +108,7 @@ export async function openIdLogin(site: FastifyInstance, parts: SignupDeps): Pro
       if (request.outage) throw request.outage
       const asked = cookie.takePending(reply, typed(request.query, 'state'))
       if (!asked) return rejectStaleStep(request, reply, name)
-      const { question, next, accountId } = asked
+      const { question, next, isShared, accountId } = asked
       let person: Person
       try {
         person = await provider.recognise(request.url.split('?')[1] ?? '', question)
@@ -119,10 +121,10 @@ export async function openIdLogin(site: FastifyInstance, parts: SignupDeps): Pro
       if (accountId !== undefined) {
         return returnToAccount(request, reply, person, known, { accountId, since: asked.since })
       }
-      if (!known) return receive(request, reply, person, { next })
+      if (!known) return receive(request, reply, person, { next, isShared })
       // If another tab has signed in meanwhile, a new session would invalidate that tab's forms.
-      if (request.account?.id !== known.id) {
-        await signIn(request, known)
+      if (request.account?.id !== known.id || (isShared && !request.isSharedComputer)) {
+        await signIn(request, known, isShared)
         logSecurity(request, 'login', { by: 'openid' })
       }
       return respond(request, reply, { goTo: afterLogin(request, known.id, next) })
@@ -145,7 +147,7 @@ export async function openIdLogin(site: FastifyInstance, parts: SignupDeps): Pro
     pages.post(JOIN, { config: { form: confirmationForm } }, async (request, reply) => {
       const joining = joiningIn(request)
       if (!joining) return rejectStaleStep(request, reply, name)
-      const { login, email, next } = joining
+      const { login, email, next, isShared } = joining
       const form = { error: 'login', page: (wrong: Wrong) => showJoining(reply, email, wrong) }
       const checked = confirmationForm.check(fieldsOf(request))
       if (!checked.ok) return respond(request, reply, { ...form, status: 400, errors: checked.errors })
@@ -166,7 +168,7 @@ export async function openIdLogin(site: FastifyInstance, parts: SignupDeps): Pro
       if (!(await accounts.joinOpenId(request.db, account.id, login))) {
         return tell(request, reply, loginPath(joining), 'openid.others', { name })
       }
-      await signIn(request, account)
+      await signIn(request, account, isShared)
       rememberBrowser(request, reply, result)
       logSecurity(request, 'login')
       logSecurity(request, 'openid.joined')

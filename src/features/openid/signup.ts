@@ -33,9 +33,9 @@ export async function finishSignup(
   request: FastifyRequest,
   reply: FastifyReply,
   account: Account,
-  { next }: LoginOptions
+  { next, isShared }: LoginOptions
 ): Promise<unknown> {
-  await signIn(request, account)
+  await signIn(request, account, isShared)
   logSecurity(request, 'signup', { by: 'openid' })
   return respond(request, reply, {
     goTo: next,

@@ -3,6 +3,8 @@ import type { openid as pt } from './texts.pt.ts'
 
 export const openid: Texts<typeof pt> = {
   'openid.enter': 'Sign in with {name}',
+  'openid.enterShared': 'Sign in with {name} on a shared computer',
+  'openid.enterShared.hint': 'When you are done, sign out of {name} too.',
   'openid.enterAgain': 'Sign in with {name} again',
   'openid.cancelled': 'You did not finish signing in with {name}. Try again, or use your password.',
   'openid.stale': 'This attempt to sign in with {name} is no longer valid. Try again.',

@@ -3,6 +3,8 @@ import type { openid as pt } from './texts.pt.ts'
 
 export const openid: Texts<typeof pt> = {
   'openid.enter': 'Entrar con {name}',
+  'openid.enterShared': 'Entrar con {name} en un ordenador compartido',
+  'openid.enterShared.hint': 'Cuando termines, cierra también la sesión en {name}.',
   'openid.enterAgain': 'Entrar otra vez con {name}',
   'openid.cancelled': 'No has llegado a entrar con {name}. Inténtalo otra vez, o entra con la contraseña.',
   'openid.stale': 'El intento de entrar con {name} ya no es válido. Inténtalo otra vez.',

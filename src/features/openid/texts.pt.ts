@@ -1,5 +1,7 @@
 export const openid = {
   'openid.enter': 'Entrar com {name}',
+  'openid.enterShared': 'Entrar com {name} num computador partilhado',
+  'openid.enterShared.hint': 'No fim, termine também a sessão em {name}.',
   'openid.enterAgain': 'Entrar outra vez com {name}',
   'openid.cancelled': 'Não chegou a entrar com {name}. Tente outra vez, ou entre com a palavra-passe.',
   'openid.stale': 'O pedido para entrar com {name} já não é válido. Tente outra vez.',

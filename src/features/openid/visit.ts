@@ -32,7 +32,8 @@ export const openIdParts = ({ openId, sessionSecrets, mail }: Config): OpenIdPar
     hasMail: mail !== undefined
   }
 
-export const loginPath = ({ next }: LoginOptions): string => `/login?next=${encodeURIComponent(next)}`
+export const loginPath = ({ next, isShared }: LoginOptions): string =>
+  `/login?${isShared ? 'shared=1&' : ''}next=${encodeURIComponent(next)}`
 
 /**
  * Sends somebody to the provider. What does not work is told on the page `back`, where there is another way in.

@@ -1,0 +1,136 @@
+import assert from 'node:assert/strict'
+import { describe, type TestContext, test } from 'node:test'
+import { sessionCookies } from '../../src/http/cookies.ts'
+import {
+  addPhoto,
+  Client,
+  eventually,
+  findTags,
+  folderOfFiles,
+  forEachEngine,
+  newAccount,
+  photo,
+  photosOn,
+  type Reply,
+  type Site,
+  sessionCookie,
+  sessionSecret,
+  sharedSite,
+  signedIn
+} from '../helper.ts'
+
+const HOUR_MS = 60 * 60_000
+const OLD_SECRET = 'a secret that is being rotated out'
+
+/** The cookies that a response sets, by name, each with whether it outlives the browser. */
+function readCookies({ headers }: Reply): Record<string, boolean> {
+  const lines = (headers['set-cookie'] ?? []).filter(line => !line.includes('Max-Age=0'))
+  return Object.fromEntries(lines.map(line => [line.split('=', 1)[0], /Max-Age|Expires/i.test(line)]))
+}
+
+const isTicked = ({ text }: Reply): boolean => /name="shared"[^>]* checked/.test(text)
+
+async function logInShared(t: TestContext, { server }: Site) {
+  const { account } = await signedIn(t, server)
+  const client = new Client(t, server)
+  await client.get('/login')
+  const reply = await client.post('/login', { ...account, shared: '1' })
+  assert.equal(reply.status, 303)
+  return { client, account, reply }
+}
+
+describe('a session on a shared computer', () => {
+  const site = sharedSite('sqlite', {
+    SESSION_SECRET: `${sessionSecret},${OLD_SECRET}`,
+    FILES_DIR: folderOfFiles(),
+    FILES_MS: '60000'
+  })
+
+  test('starts with a session cookie, and without a known-browser cookie', async t => {
+    const { client, reply } = await logInShared(t, site)
+    assert.deepEqual(readCookies(reply), { [sessionCookie]: false })
+    assert.ok(await client.isSignedIn())
+  })
+
+  test('can be chosen at sign-up', async t => {
+    const client = new Client(t, site.server)
+    await client.get('/signup')
+    const reply = await client.post('/signup', { ...newAccount(), shared: '1' })
+    assert.deepEqual(readCookies(reply), { [sessionCookie]: false, carrinho_flash: false })
+  })
+
+  test('stays chosen when the login or sign-up form is rejected', async t => {
+    const client = new Client(t, site.server)
+    for (const path of ['/login', '/signup']) {
+      assert.equal(isTicked(await client.get(path)), false)
+      assert.equal(isTicked(await client.post(path, { shared: '1' })), true, path)
+    }
+  })
+
+  test('stays shared after a password change', async t => {
+    const { client, account } = await logInShared(t, site)
+    await client.get('/conta')
+    const next = 'uma frase nova e comprida'
+    const form = { password: account.password, new_password: next, new_password_again: next }
+    assert.deepEqual(readCookies(await client.post('/conta/password', form)), {
+      [sessionCookie]: false,
+      carrinho_flash: false
+    })
+  })
+
+  test('stays shared when its cookie is signed again with a new secret', async t => {
+    const { client } = await logInShared(t, site)
+    const id = String(client.cookies.get(sessionCookie)).slice(0, 32)
+    client.cookies.set(sessionCookie, sessionCookies([OLD_SECRET]).write(id))
+    assert.deepEqual(readCookies(await client.get('/carrinho/')), { [sessionCookie]: false })
+  })
+
+  test('stores the last list and the language only until the browser closes', async t => {
+    const { client } = await logInShared(t, site)
+    await client.get('/listas/')
+    const created = await client.post('/listas/', { name: 'Festa' })
+    assert.deepEqual(readCookies(await client.get(String(created.headers.location))), { carrinho_list: false })
+    assert.deepEqual(readCookies(await client.post('/idioma', { lang: 'en' })), { carrinho_lang: false })
+  })
+
+  test('keeps pictures out of the HTTP cache', async t => {
+    const { client } = await logInShared(t, site)
+    await client.addItem()
+    const [item] = await client.items()
+    await addPhoto(client, Number(item?.id), await photo())
+    await client.get(`/carrinho/artigo/${item?.id}/fotografias`)
+    const { status, headers } = await client.get(String(photosOn(client.page)[0]))
+    assert.deepEqual([status, headers['cache-control']], [200, 'no-store'])
+  })
+
+  test('keeps typed items out of the browser’s form history', async t => {
+    const { client } = await logInShared(t, site)
+    await client.get('/carrinho/novo')
+    assert.equal(findTags(client.page, 'input').find(({ name }) => name === 'product_type')?.autocomplete, 'off')
+  })
+
+  test('is offered again after it has ended, and a login without the choice is persistent', async t => {
+    const { client, account } = await logInShared(t, site)
+    await site.database.query('delete from sessions')
+    assert.equal(isTicked(await client.get('/login')), true)
+    assert.deepEqual(readCookies(await client.tryLogin(account)), { [sessionCookie]: true, carrinho_known: true })
+  })
+})
+
+forEachEngine('the lifetime of a session on a shared computer', engine => {
+  const site = sharedSite(engine)
+
+  test('is 12 hours, and use does not extend it', async t => {
+    const { client } = await logInShared(t, site)
+    const own = `address = '${client.address}'`
+    const read = async () => {
+      const [row] = await site.database.query(`select * from sessions where ${own}`)
+      return { lifetimeMs: Number(row?.expires_at) - Number(row?.created_at), lastSeenAt: Number(row?.last_seen_at) }
+    }
+    assert.equal((await read()).lifetimeMs, 12 * HOUR_MS)
+    await site.database.query(`update sessions set last_seen_at = 0 where ${own}`)
+    await client.get('/carrinho/')
+    await eventually(async () => assert.ok((await read()).lastSeenAt > 0))
+    assert.equal((await read()).lifetimeMs, 12 * HOUR_MS)
+  })
+})
