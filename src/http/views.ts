@@ -34,6 +34,7 @@ export type PageName =
   | 'index'
   | 'login'
   | 'openid-join'
+  | 'openid-email'
   | 'signup'
   | 'logout'
   | 'forgotten'
@@ -120,6 +121,7 @@ export async function views(
       path: pagePath(request),
       csrfToken: this.formToken(),
       account: account ? { id: account.id, name: account.name, email: account.email } : null,
+      isSharedComputer: request.isSharedComputer,
       server: lifecycle.serverName,
       lastList: account && lastListOf(request, account.id) !== undefined ? '/listas/ultima' : '/carrinho/',
       serverLine: config.serverLine,

@@ -1,8 +1,7 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
-import type { Accounts } from '../../accounts/accounts.ts'
 import type { Account } from '../../accounts/recognition.ts'
 import { confirmationForm, identityFrom } from '../../accounts/schema.ts'
-import type { RawForm } from '../../fields.ts'
+import { type RawForm, typed } from '../../fields.ts'
 import { fieldsOf } from '../../http/forms.ts'
 import { rememberBrowser, visitorOf } from '../../http/known-browser.ts'
 import { languageOf } from '../../http/language.ts'
@@ -13,36 +12,45 @@ import { askToWait } from '../../http/refused-attempts.ts'
 import { nothingWrong, respond, type Wrong } from '../../http/respond.ts'
 import { logSecurity } from '../../http/security-log.ts'
 import { signIn } from '../../http/session.ts'
-import type { signupDoor } from '../../http/signup-door.ts'
+import { hasSharedChoice } from '../../http/shared-computer.ts'
 import { formatDuration } from '../../i18n/index.ts'
+import { isLonger, MAX_TEXT } from '../../text.ts'
+import type { LoginOptions } from './kept.ts'
 import type { Person } from './provider.ts'
-import { ACCOUNT_PAGE, CALLBACK, loginPath, type OpenIdParts, sendToProvider, tell, tellFailure } from './visit.ts'
+import { EMAIL_PAGE, finishSignup, registerEmailRoutes, rejectClosedSignup, type SignupDeps } from './signup.ts'
+import {
+  ACCOUNT_PAGE,
+  CALLBACK,
+  loginPath,
+  rejectStaleStep,
+  sendToProvider,
+  tell,
+  tellFailure,
+  UNCONFIRMED
+} from './visit.ts'
 
 const JOIN = '/login/openid/join'
 
-interface Parts extends OpenIdParts {
-  accounts: Accounts
-  maySignUp: ReturnType<typeof signupDoor>
-}
-
 /** The way to the provider and back, and the password that joins an account to it. */
-export async function openIdLogin(site: FastifyInstance, parts: Parts): Promise<void> {
+export async function openIdLogin(site: FastifyInstance, parts: SignupDeps): Promise<void> {
   const { provider, cookie, name, accounts, maySignUp } = parts
 
   /** Handles a provider's user at their first visit: connects their account, makes one, or says why not. */
-  const receive = async (request: FastifyRequest, reply: FastifyReply, person: Person, next: string) => {
+  const receive = async (request: FastifyRequest, reply: FastifyReply, person: Person, options: LoginOptions) => {
     const { db } = request
-    const back = loginPath(next)
+    const back = loginPath(options)
     const identity = identityFrom(person.name, person.email)
-    if (!identity) return tell(request, reply, back, 'openid.noEmail', { name })
-    const { email } = identity
-    if (person.isVerified && (await accounts.find(db, email))) {
-      cookie.keep(reply, { step: 'joining', login: loginOf(person), email, next })
+    if (!identity) request.log.warn({ claim: 'email' }, 'OpenID provider sent no usable email claim')
+    if (identity && person.isVerified && (await accounts.find(db, identity.email))) {
+      cookie.keep(reply, { step: 'joining', login: loginOf(person), email: identity.email, ...options })
       return reply.redirect(JOIN, 303)
     }
-    if (!(await maySignUp(request, next))) {
-      logSecurity(request, 'signup.closed')
-      return tell(request, reply, back, 'openid.closed', { name })
+    if (!(await maySignUp(request, options.next))) return rejectClosedSignup(request, reply, options)
+    if (!identity) {
+      // A longer name would be rejected later, and might not fit into the cookie.
+      const userName = person.name && !isLonger(person.name, MAX_TEXT) ? person.name : undefined
+      cookie.keep(reply, { step: 'email', login: loginOf(person), name: userName, ...options })
+      return reply.redirect(EMAIL_PAGE, 303)
     }
     const made = await accounts.signUpByOpenId(db, loginOf(person), identity, visitorOf(request))
     if (made === 'taken') {
@@ -54,12 +62,7 @@ export async function openIdLogin(site: FastifyInstance, parts: Parts): Promise<
       const wait = formatDuration(languageOf(request), made.waitSeconds)
       return tell(request, reply, back, 'signup.throttled', { wait })
     }
-    await signIn(request, made)
-    logSecurity(request, 'signup', { by: 'openid' })
-    return respond(request, reply, {
-      goTo: next,
-      flash: { kind: 'success', key: 'flash.signedUp', params: { name: made.name } }
-    })
+    return finishSignup(request, reply, made, options)
   }
 
   /** Handles the return of somebody who went to the provider from their account page. */
@@ -71,7 +74,8 @@ export async function openIdLogin(site: FastifyInstance, parts: Parts): Promise<
     asked: { accountId: number; since: number }
   ) => {
     const { account } = request
-    if (account?.id !== asked.accountId) return tell(request, reply, loginPath(ACCOUNT_PAGE), 'openid.stale', { name })
+    if (account?.id !== asked.accountId)
+      return tell(request, reply, loginPath({ next: ACCOUNT_PAGE }), 'openid.stale', { name })
     if (known && known.id !== account.id) {
       return tell(request, reply, ACCOUNT_PAGE, 'openid.others', { name })
     }
@@ -79,9 +83,10 @@ export async function openIdLogin(site: FastifyInstance, parts: Parts): Promise<
       cookie.keep(reply, { step: 'joining', login: loginOf(person), email: account.email, next: ACCOUNT_PAGE })
       return reply.redirect(JOIN, 303)
     }
-    // The provider let them through, as it knew them still: whoever sits at their browser could do the same.
-    if (person.shownAt !== undefined && person.shownAt < asked.since - CLOCKS_MS) {
-      return tell(request, reply, ACCOUNT_PAGE, 'openid.stale', { name })
+    // Without a recent `auth_time` the provider may have reused its session, which anybody at this browser could do.
+    if (person.shownAt === undefined || person.shownAt < asked.since - CLOCKS_MS) {
+      request.log.warn({ claim: 'auth_time' }, 'OpenID provider did not confirm a new sign-in')
+      return reply.redirect(`${ACCOUNT_PAGE}?${UNCONFIRMED}=1`, 303)
     }
     cookie.keep(reply, { step: 'shown', session: request.sessionBinding() })
     return reply.redirect(ACCOUNT_PAGE, 303)
@@ -89,29 +94,26 @@ export async function openIdLogin(site: FastifyInstance, parts: Parts): Promise<
 
   await site.register(async pages => {
     await linkScope(pages)
+    registerEmailRoutes(pages, parts)
 
     pages.get<{ Querystring: RawForm }>('/login/openid', async (request, reply) => {
       const next = safeNext(request.query.next)
       if (request.account) return reply.redirect(next, 302)
-      return sendToProvider(request, reply, parts, { next, back: loginPath(next) })
+      const options = { next, isShared: hasSharedChoice(request.query) }
+      return sendToProvider(request, reply, parts, { ...options, back: loginPath(options) })
     })
 
-    pages.get(CALLBACK, async (request, reply) => {
+    pages.get<{ Querystring: RawForm }>(CALLBACK, async (request, reply) => {
       // The provider's code works once, so it is not spent during an outage.
       if (request.outage) throw request.outage
-      const asked = cookie.read(request)
-      if (asked?.kept.step !== 'asked') {
-        // Somebody who is in already, and went back to this address.
-        if (request.account) return reply.redirect(safeNext(undefined), 302)
-        return tell(request, reply, '/login', 'openid.stale', { name })
-      }
-      const { question, next, accountId } = asked.kept
-      cookie.forget(reply)
+      const asked = cookie.takePending(reply, typed(request.query, 'state'))
+      if (!asked) return rejectStaleStep(request, reply, name)
+      const { question, next, isShared, accountId } = asked
       let person: Person
       try {
         person = await provider.recognise(request.url.split('?')[1] ?? '', question)
       } catch (error) {
-        return tellFailure(request, reply, name, accountId === undefined ? loginPath(next) : ACCOUNT_PAGE, error)
+        return tellFailure(request, reply, name, accountId === undefined ? loginPath(asked) : ACCOUNT_PAGE, error)
       }
       // The wait for the provider does not count against the database's deadline.
       request.db.renew()
@@ -119,9 +121,12 @@ export async function openIdLogin(site: FastifyInstance, parts: Parts): Promise<
       if (accountId !== undefined) {
         return returnToAccount(request, reply, person, known, { accountId, since: asked.since })
       }
-      if (!known) return receive(request, reply, person, next)
-      await signIn(request, known)
-      logSecurity(request, 'login', { by: 'openid' })
+      if (!known) return receive(request, reply, person, { next, isShared })
+      // If another tab has signed in meanwhile, a new session would invalidate that tab's forms.
+      if (request.account?.id !== known.id || (isShared && !request.isSharedComputer)) {
+        await signIn(request, known, isShared)
+        logSecurity(request, 'login', { by: 'openid' })
+      }
       return respond(request, reply, { goTo: afterLogin(request, known.id, next) })
     })
 
@@ -135,14 +140,14 @@ export async function openIdLogin(site: FastifyInstance, parts: Parts): Promise<
 
     pages.get(JOIN, async (request, reply) => {
       const joining = joiningIn(request)
-      if (!joining) return tell(request, reply, '/login', 'openid.stale', { name })
+      if (!joining) return rejectStaleStep(request, reply, name)
       return respond(request, reply, { page: () => showJoining(reply, joining.email, nothingWrong) })
     })
 
     pages.post(JOIN, { config: { form: confirmationForm } }, async (request, reply) => {
       const joining = joiningIn(request)
-      if (!joining) return tell(request, reply, '/login', 'openid.stale', { name })
-      const { login, email, next } = joining
+      if (!joining) return rejectStaleStep(request, reply, name)
+      const { login, email, next, isShared } = joining
       const form = { error: 'login', page: (wrong: Wrong) => showJoining(reply, email, wrong) }
       const checked = confirmationForm.check(fieldsOf(request))
       if (!checked.ok) return respond(request, reply, { ...form, status: 400, errors: checked.errors })
@@ -161,9 +166,9 @@ export async function openIdLogin(site: FastifyInstance, parts: Parts): Promise<
       const { account } = result
       cookie.forget(reply)
       if (!(await accounts.joinOpenId(request.db, account.id, login))) {
-        return tell(request, reply, loginPath(next), 'openid.others', { name })
+        return tell(request, reply, loginPath(joining), 'openid.others', { name })
       }
-      await signIn(request, account)
+      await signIn(request, account, isShared)
       rememberBrowser(request, reply, result)
       logSecurity(request, 'login')
       logSecurity(request, 'openid.joined')

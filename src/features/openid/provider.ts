@@ -31,7 +31,7 @@ export class ProviderError extends Error {
   readonly outcome: NotSignedIn
 
   constructor(outcome: NotSignedIn, cause: unknown) {
-    super(describe(cause))
+    super(describe(cause) + describeIssuerMismatch(cause))
     this.outcome = outcome
   }
 }
@@ -54,7 +54,7 @@ export function openIdProvider({ issuer, clientId, clientSecret }: OpenId, redir
     const authenticate: Client.ClientAuth = (server, ...rest) => {
       const methods = server.token_endpoint_auth_methods_supported ?? ['client_secret_basic']
       const isBasic = methods.includes('client_secret_basic')
-      return (isBasic ? client.ClientSecretBasic : client.ClientSecretPost)(clientSecret)(server, ...rest)
+      return (isBasic ? createBasicAuth : client.ClientSecretPost)(clientSecret)(server, ...rest)
     }
     return client.discovery(new URL(issuer), clientId, clientSecret, authenticate, {
       timeout: PATIENCE_S,
@@ -107,7 +107,6 @@ export function openIdProvider({ issuer, clientId, clientSecret }: OpenId, redir
       inTime(async () => {
         const url = new URL(redirectUri)
         url.search = query
-        if (url.searchParams.get('state') !== state) throw new ProviderError('stale', new Error('another state'))
         const [client, provider] = await Promise.all([load(), configuration()])
         const tokens = await client.authorizationCodeGrant(provider, url, {
           expectedState: state,
@@ -117,20 +116,35 @@ export function openIdProvider({ issuer, clientId, clientSecret }: OpenId, redir
         const claims = tokens.claims()
         if (!claims) throw new Error('the provider sent no ID token')
         // Many tell of an e-mail only where they are asked for it.
-        const told =
-          claims.email === undefined ? await client.fetchUserInfo(provider, tokens.access_token, claims.sub) : claims
+        const needsUserInfo = !textOf(claims.email) && provider.serverMetadata().userinfo_endpoint !== undefined
+        const told = needsUserInfo ? await client.fetchUserInfo(provider, tokens.access_token, claims.sub) : claims
         return {
           issuer: claims.iss,
           subject: claims.sub,
           email: textOf(told.email),
           // Some write it as a text.
           isVerified: String(told.email_verified) === 'true',
-          name: textOf(told.name) ?? textOf(told.preferred_username),
+          name: [told.name, claims.name, told.preferred_username, claims.preferred_username].map(textOf).find(Boolean),
           shownAt: claims.auth_time === undefined ? undefined : claims.auth_time * 1000
         }
       })
   }
 }
+
+/**
+ * Encodes the credentials as RFC 6749 requires, but leaves the unreserved `-._~` alone. The library escapes those too, which
+ * fails at providers that do not decode the credentials, such as Google.
+ */
+const createBasicAuth =
+  (clientSecret: string): Client.ClientAuth =>
+  (_server, { client_id }, _body, headers) => {
+    headers.set('authorization', `Basic ${btoa(`${formEncode(client_id)}:${formEncode(clientSecret)}`)}`)
+  }
+
+const formEncode = (text: string): string =>
+  encodeURIComponent(text)
+    .replace(/[!'()*]/g, character => `%${character.charCodeAt(0).toString(16).toUpperCase()}`)
+    .replaceAll('%20', '+')
 
 /** Stops waiting after `PATIENCE_S`. The work goes on, and the next request may use its result. @throws ProviderError */
 async function inTime<R>(work: () => Promise<R>): Promise<R> {
@@ -141,7 +155,7 @@ async function inTime<R>(work: () => Promise<R>): Promise<R> {
   try {
     return await Promise.race([work(), patience])
   } catch (error) {
-    throw error instanceof ProviderError ? error : new ProviderError(outcomeOf(error), error)
+    throw new ProviderError(outcomeOf(error), error)
   } finally {
     ended.abort()
   }
@@ -164,4 +178,23 @@ function describe(error: unknown): string {
   const { code, error: said, message, cause } = error as Record<string, unknown>
   const own = [code, said, message].filter(part => typeof part === 'string').join(': ')
   return (cause instanceof Error ? `${own}: ${describe(cause)}` : own).slice(0, 300)
+}
+
+/** The `cause` that the library attaches to a failed comparison. */
+interface Comparison {
+  expected?: unknown
+  attribute?: string
+  claim?: string
+  body?: { issuer?: unknown }
+  claims?: { iss?: unknown }
+  parameters?: URLSearchParams
+  cause?: Comparison
+}
+
+/** Names both URLs if the discovery document, the callback or the ID token has an unexpected issuer. Empty otherwise. */
+function describeIssuerMismatch(error: unknown): string {
+  const { expected, attribute, claim, body, claims, parameters, cause } = error as Comparison
+  if (typeof expected !== 'string') return cause ? describeIssuerMismatch(cause) : ''
+  const actual = attribute === 'issuer' ? body?.issuer : claim === 'iss' ? claims?.iss : parameters?.get('iss')
+  return actual && actual !== expected ? `: expected issuer ${expected}, got ${String(actual).slice(0, 200)}` : ''
 }

@@ -1,15 +1,18 @@
 import type { FastifyReply, FastifyRequest } from 'fastify'
 import type { Config } from '../../config/config.ts'
 import { isForeign } from '../../http/csrf.ts'
+import { safeNext } from '../../http/members.ts'
 import { respond } from '../../http/respond.ts'
 import { logSecurity } from '../../http/security-log.ts'
 import type { MessageKey, Params } from '../../i18n/index.ts'
-import { type OpenIdCookie, openIdCookie } from './kept.ts'
+import { type LoginOptions, type OpenIdCookie, openIdCookie } from './kept.ts'
 import { openIdProvider, type Provider, ProviderError } from './provider.ts'
 
 /** Where the provider sends people back to, as its operator writes it down there. */
 export const CALLBACK = '/login/openid/callback'
 export const ACCOUNT_PAGE = '/conta/openid'
+/** The query parameter with which the account page offers a reset link for the first password. */
+export const UNCONFIRMED = 'unconfirmed'
 
 /** What all pages of it share. */
 export interface OpenIdParts {
@@ -17,17 +20,20 @@ export interface OpenIdParts {
   cookie: OpenIdCookie
   /** What people call the provider. */
   name: string
+  hasMail: boolean
 }
 
 /** Undefined where people sign in with a password only. */
-export const openIdParts = ({ openId, sessionSecrets }: Config): OpenIdParts | undefined =>
+export const openIdParts = ({ openId, sessionSecrets, mail }: Config): OpenIdParts | undefined =>
   openId && {
     provider: openIdProvider(openId, openId.siteUrl + CALLBACK),
     cookie: openIdCookie(sessionSecrets),
-    name: openId.name
+    name: openId.name,
+    hasMail: mail !== undefined
   }
 
-export const loginPath = (next: string): string => `/login?next=${encodeURIComponent(next)}`
+export const loginPath = ({ next, isShared }: LoginOptions): string =>
+  `/login?${isShared ? 'shared=1&' : ''}next=${encodeURIComponent(next)}`
 
 /**
  * Sends somebody to the provider. What does not work is told on the page `back`, where there is another way in.
@@ -37,13 +43,13 @@ export async function sendToProvider(
   request: FastifyRequest,
   reply: FastifyReply,
   { provider, cookie, name }: OpenIdParts,
-  { next, back, accountId }: { next: string; back: string; accountId?: number }
+  { back, accountId, ...options }: LoginOptions & { back: string; accountId?: number }
 ): Promise<unknown> {
   // A link on another site signs nobody in: it ends where our own button is.
   if (isForeign(request)) return reply.redirect(back, 302)
   try {
     const { url, question } = await provider.ask(accountId !== undefined)
-    cookie.keep(reply, { step: 'asked', question, next, ...(accountId !== undefined && { accountId }) })
+    cookie.keep(reply, { step: 'asked', question, ...options, ...(accountId !== undefined && { accountId }) })
     return reply.redirect(url.href, 302)
   } catch (error) {
     return tellFailure(request, reply, name, back, error)
@@ -62,6 +68,10 @@ export function tellFailure(
   logSecurity(request, 'openid.failed', { why: error.message })
   return tell(request, reply, back, `openid.${error.outcome}`, { name })
 }
+
+/** Responds to a step whose cookie is missing. A signed-in user has finished it already, perhaps in another tab. */
+export const rejectStaleStep = (request: FastifyRequest, reply: FastifyReply, name: string): unknown =>
+  request.account ? reply.redirect(safeNext(undefined), 302) : tell(request, reply, '/login', 'openid.stale', { name })
 
 /** Why somebody does not get in, said on another page: this address is good for one visit. */
 export const tell = (
