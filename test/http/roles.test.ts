@@ -42,6 +42,7 @@ const WHO_MAY = {
     GET POST /login
     GET /login/openid
     GET /login/openid/callback
+    GET POST /login/openid/email
     GET POST /login/openid/join
     GET POST /logout
     GET /metrics
