@@ -35,24 +35,29 @@ interface Row {
 export const nameOf = ({ type, unit }: Pick<ItemContent, 'type' | 'unit'>): string => `${fold(type)}\n${unitKey(unit)}`
 const shopsOf = ({ shop }: ItemContent): string => shopsKey(shop)
 
-/** Joins two notes; undefined where the result is too long for a note. */
+/** Joins two notes, unless `there` has `added` as whole lines. Undefined where the result is too long for a note. */
 function bothNotes(there: string, added: string): string | undefined {
-  if (there.includes(added)) return there
+  if (added === '' || `\n${there}\n`.includes(`\n${added}\n`)) return there
   const both = there === '' ? added : `${there}\n${added}`
   return isLonger(both, MAX_NOTE) ? undefined : both
 }
 
-/** Joins the pictures of two items. Of too many the last ones are dropped. */
-const bothPictures = (there: string | null, added: string | null): string | null =>
-  joined([...new Set([...hashesIn(there), ...hashesIn(added)])].slice(0, MAX_OF_ITEM))
+/** Joins the pictures of two items; undefined where they are too many for one item. */
+function bothPictures(there: string | null, added: string | null): string | null | undefined {
+  if (added === null) return there
+  const both = [...new Set([...hashesIn(there), ...hashesIn(added)])]
+  return both.length > MAX_OF_ITEM ? undefined : joined(both)
+}
 
 /**
  * Whether `added` is more of an item with the same name and unit: both have the same shop, or one of them has none. What is
- * added as ticked off, being in the basket, is not added to an item that is still to buy.
+ * added as ticked off, being in the basket, is not added to an item that is still to buy. Items whose notes or pictures do not
+ * fit into one stay apart.
  */
 const isMoreOf = (there: ItemContent, added: ItemContent): boolean =>
   (shopsOf(there) === '' || shopsOf(added) === '' || shopsOf(there) === shopsOf(added)) &&
   bothNotes(there.note, added.note) !== undefined &&
+  bothPictures(there.pictures, added.pictures) !== undefined &&
   (added.doneAt === null || there.doneAt !== null)
 
 /** How well they fit: the same shop counts most, then whether both are ticked off or neither is. */
@@ -69,7 +74,7 @@ function sum(there: ItemContent, added: ItemContent): ItemContent {
     doneAt: added.doneAt === null ? null : there.doneAt,
     shop: there.shop || added.shop,
     note: bothNotes(there.note, added.note) ?? there.note,
-    pictures: bothPictures(there.pictures, added.pictures)
+    pictures: bothPictures(there.pictures, added.pictures) ?? there.pictures
   }
 }
 

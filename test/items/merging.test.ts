@@ -89,6 +89,10 @@ describe('adding what is on the list already', () => {
     assert.deepEqual(notes('magro', ''), ['magro'])
     assert.deepEqual(notes('', 'magro'), ['magro'])
     assert.deepEqual(notes('magro', 'magro'), ['magro'])
+    assert.deepEqual(notes('unsalted', 'salted'), ['unsalted\nsalted'])
+    assert.deepEqual(notes('12 fatias\nsem sal', '2 fatias\nsem'), ['12 fatias\nsem sal\n2 fatias\nsem'])
+    assert.deepEqual(notes('magro\nfresco\nbio', 'fresco'), ['magro\nfresco\nbio'])
+    assert.deepEqual(notes('a'.repeat(500), 'a'), ['a'.repeat(500), 'a'])
     assert.deepEqual(notes('a'.repeat(400), 'b'.repeat(100)), ['a'.repeat(400), 'b'.repeat(100)])
   })
 
@@ -138,19 +142,25 @@ describe('adding what is on the list already', () => {
     }
   })
 
-  test('keeps the pictures that are there, and adds those that come as long as there is room', () => {
+  test('keeps all pictures, and makes another row where there is no room for them', () => {
     const hash = (digit: string) => digit.repeat(64)
     const [a, b, c, d] = ['a', 'b', 'c', 'd'].map(hash) as [string, string, string, string]
     const row = (...pictures: string[]) => item('Leite', { pictures: pictures.join(' ') || null })
-    const pictures = (there: ItemContent, ...added: ItemContent[]) =>
-      merge([there], added, one => one)?.changed[0]?.now.pictures?.split(' ')
-    assert.deepEqual(pictures(row(), row(a, b)), [a, b])
-    assert.deepEqual(pictures(row(a, b), row()), [a, b])
-    assert.deepEqual(pictures(row(a), row(b)), [a, b])
-    assert.deepEqual(pictures(row(b, a), row(c, d)), [b, a, c])
-    assert.deepEqual(pictures(row(a, b), row(b, a, c)), [a, b, c])
-    assert.deepEqual(pictures(row(a, b, c), row(d)), [a, b, c])
-    assert.deepEqual(pictures(row(), row(a), row(b), row(c), row(d)), [a, b, c])
+    const pictures = (there: ItemContent, ...added: ItemContent[]) => {
+      const plan = merge([there], added, one => one)
+      assert.ok(plan)
+      return [...plan.changed.map(({ now }) => now), ...plan.news].map(one => one.pictures?.split(' '))
+    }
+    assert.deepEqual(pictures(row(), row(a, b)), [[a, b]])
+    assert.deepEqual(pictures(row(a, b), row()), [[a, b]])
+    assert.deepEqual(pictures(row(a), row(b)), [[a, b]])
+    assert.deepEqual(pictures(row(b, a), row(c, d)), [
+      [b, a],
+      [c, d]
+    ])
+    assert.deepEqual(pictures(row(a, b), row(b, a, c)), [[a, b, c]])
+    assert.deepEqual(pictures(row(a, b, c), row(d)), [[a, b, c], [d]])
+    assert.deepEqual(pictures(row(), row(a), row(b), row(c), row(d)), [[a, b, c], [d]])
     assert.equal(merge([row()], [row()], one => one)?.changed[0]?.now.pictures, null)
   })
 
