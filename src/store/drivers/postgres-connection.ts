@@ -55,8 +55,7 @@ async function open(database: ServerDatabase, limits: DatabaseLimits, onPrimary:
   catchParser(client)
   try {
     await client.connect()
-    await connection.run(`set statement_timeout = ${limits.statementMs}`, [], limits.connectMs)
-    await connection.run(giveUpTransactions(IDLE_TRANSACTION_SECONDS * 1000, 'session'), [], limits.connectMs)
+    await connection.setTimeouts(limits)
     const { role } = await connection.describe(limits.connectMs)
     // pgpool sends even these statements to a standby while it has no primary, for a second or two as it makes up its mind.
     if (onPrimary && role === 'standby') throw new Error(`${connection.node} is a standby, whose reads may be old`)
@@ -100,6 +99,7 @@ const names = new Map<string, string>()
 /** Set once a pooler is found to share sessions (PgBouncer's transaction mode). Statements are no longer prepared then. */
 let areSessionsLent = false
 const IS_THERE_ALREADY = '42P05'
+const NO_SUCH_STATEMENT = '26000'
 
 interface NamedText {
   name: string
@@ -118,6 +118,8 @@ class PostgresConnection extends ServerConnection {
   readonly #prefix: string
   readonly #named = new Map<string, NamedText>()
   readonly #destroy = () => this.destroy()
+  /** Follows every `begin`. Undefined unless a pooler is in between. */
+  #transactionSetup: string | undefined
 
   constructor(client: pg.Client, host: string, onPrimary: boolean) {
     super(host, client)
@@ -126,7 +128,30 @@ class PostgresConnection extends ServerConnection {
     this.isCausal = onPrimary
   }
 
+  /**
+   * Sets the timeouts of the session. A pooler may run each transaction in another session, so behind one every transaction sets
+   * them again. It is recognised by the process id that it sends at login, which is not the backend's.
+   */
+  async setTimeouts({ statementMs, connectMs }: DatabaseLimits): Promise<void> {
+    const idleMs = IDLE_TRANSACTION_SECONDS * 1000
+    await this.run(`set statement_timeout = ${statementMs}`, [], connectMs)
+    const { rows } = await this.run(`${giveUpTransactions(idleMs, 'session')}, pg_backend_pid()`, [], connectMs)
+    const { processID } = this.#client as pg.Client & { processID: number }
+    if (rows[0]?.at(-1) === processID) return
+    this.#transactionSetup = `${giveUpTransactions(idleMs, 'transaction')}, set_config('statement_timeout', '${statementMs}', true)`
+  }
+
   run(text: string, params: unknown[], timeoutMs: number): Promise<Answer> {
+    const setup = text === 'begin' ? this.#transactionSetup : undefined
+    if (setup === undefined) return this.#query(text, params, timeoutMs)
+    // Two queries, as pgpool would send one with two statements to the primary alone.
+    const deadline = performance.now() + timeoutMs
+    return this.#query(text, [], timeoutMs).then(() =>
+      this.#query(setup, [], Math.max(1, deadline - performance.now()))
+    )
+  }
+
+  #query(text: string, params: unknown[], timeoutMs: number): Promise<Answer> {
     // Named, the server parses and plans it once a connection. What has no values is sent as it is.
     const asked = params.length > 0 && !areSessionsLent ? this.#nameOf(text) : { text: this.#place(text) }
     return bounded(timeoutMs, this.#destroy, (resolve, reject) =>
@@ -136,7 +161,8 @@ class PostgresConnection extends ServerConnection {
           if (error) {
             // A socket's EPIPE looks like a SQLSTATE, and a DatabaseError about unreadable bytes has none.
             const code = error instanceof pg.DatabaseError ? error.code : undefined
-            if (code === IS_THERE_ALREADY) areSessionsLent = true
+            const isBehindPooler = this.#transactionSetup !== undefined
+            if (code === IS_THERE_ALREADY || (code === NO_SUCH_STATEMENT && isBehindPooler)) areSessionsLent = true
             reject(isSqlState(code) ? error : new ConnectionLost(error))
           } else if (result.rows.length === 0 && result.command !== 'SELECT' && SELECT.test(text)) {
             // This answers some other statement. Taking it for an empty result would sign people out.

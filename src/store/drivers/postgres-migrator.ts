@@ -23,26 +23,37 @@ export const postgresMigrator = (database: ServerDatabase, limits: DatabaseLimit
     )
     return rows.map(([name]) => String(name))
   },
-  inspect: work => onConnection(database, limits, false, work),
+  // A transaction per statement: one for all would keep its table locks, and could deadlock with a migration.
+  inspect: work =>
+    onConnection(database, limits, false, run => work((text, params) => inTransaction(run, () => run(text, params)))),
   exclusively: (say, work) =>
-    onConnection(database, limits, true, async run => {
-      await run('begin')
-      await run(`set local lock_timeout = ${LOCK_MS}`)
-      // A longer limit than a web server's, so that a short stall does not undo minutes of work.
-      await run(giveUpTransactions(LOCK_MS, 'transaction'))
+    onConnection(database, limits, true, run =>
       // One transaction holds every change, and a lock that ends with it whatever happens.
-      const [free] = await run(`${ON_PRIMARY}select pg_try_advisory_xact_lock(${MIGRATION_LOCK})`)
-      if (free?.[0] !== true) {
-        say('waiting for another migration: this one begins when that ends')
-        await run(`set local lock_timeout = ${GIVE_UP_MS}`)
-        await run(`${ON_PRIMARY}select pg_advisory_xact_lock(${MIGRATION_LOCK})`)
+      inTransaction(run, async () => {
         await run(`set local lock_timeout = ${LOCK_MS}`)
-      }
-      const result = await work(run)
-      await run('commit')
-      return result
-    })
+        const [free] = await run(`${ON_PRIMARY}select pg_try_advisory_xact_lock(${MIGRATION_LOCK})`)
+        if (free?.[0] !== true) {
+          say('waiting for another migration: this one begins when that ends')
+          await run(`set local lock_timeout = ${GIVE_UP_MS}`)
+          await run(`${ON_PRIMARY}select pg_advisory_xact_lock(${MIGRATION_LOCK})`)
+          await run(`set local lock_timeout = ${LOCK_MS}`)
+        }
+        return work(run)
+      })
+    )
 })
+
+/** Sets the timeouts for this transaction only: behind a pooler, a session's settings would apply to other clients instead. */
+async function inTransaction<R>(run: RunStatement, work: () => Promise<R>): Promise<R> {
+  await run('begin')
+  // A longer idle timeout than a web server's, so that a short stall does not undo minutes of work.
+  await run(giveUpTransactions(LOCK_MS, 'transaction'))
+  // A large table takes its time, also to be looked at.
+  await run('set local statement_timeout = 0')
+  const result = await work()
+  await run('commit')
+  return result
+}
 
 async function onConnection<R>(
   database: ServerDatabase,
@@ -52,8 +63,6 @@ async function onConnection<R>(
 ): Promise<R> {
   const connection = await connect(database, limits, onPrimary)
   try {
-    // A large table takes its time, also to be looked at.
-    await connection.run('set statement_timeout = 0', [], limits.connectMs)
     return await work(async (text, params = []) => (await connection.run(text, params, MIGRATION_MS)).rows)
   } catch (error) {
     if (!isLockTimeout(error)) throw error
