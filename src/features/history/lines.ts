@@ -14,7 +14,10 @@ export interface HistoryLine extends HistoryEntry {
 const touchedIn = ({ detail }: HistoryEntry): ItemChange[] => detail.items.filter(isTouched)
 
 /** A change that set only what was already so gets no line. */
-const didAnything = (entry: HistoryEntry): boolean => entry.detail.list !== undefined || touchedIn(entry).length > 0
+function didAnything(entry: HistoryEntry): boolean {
+  const { list, member } = entry.detail
+  return list !== undefined || member?.before !== member?.after || touchedIn(entry).length > 0
+}
 
 /** Whether a change did nothing but put items into the basket, or nothing but take them out again. */
 const isOneWay = (entry: HistoryEntry, isTicked: boolean): boolean =>

@@ -28,6 +28,7 @@ export const history: Texts<typeof pt> = {
   'history.member.reader': 'Let {name} only see the list.',
   'history.member.owner': 'Made {name} the owner.',
   'history.member.none': 'Removed {name} from the list.',
+  'history.deletedMember': 'a deleted account',
   'history.added': 'Added “{name}”.',
   'history.addedMany': 'Added {count} items: {names}.',
   'history.removed': 'Deleted “{name}”.',

@@ -19,6 +19,7 @@ export const history = {
   },
   'history.nothingOn': 'A lista estava vazia.',
   'history.back': 'Voltou a usar a lista arquivada.',
+  'history.deletedMember': 'uma conta apagada',
   'history.added': 'Adicionou «{name}».',
   'history.addedMany': 'Adicionou {count} artigos: {names}.',
   'history.joined': 'Entrou na lista.',

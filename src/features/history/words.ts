@@ -176,5 +176,5 @@ function memberInWords({ detail: { member }, accountId }: HistoryEntry, { t }: K
   if (!member) return t('history.nothing')
   const { id, name, after } = member
   if (id === Math.abs(accountId)) return t(after === null ? 'history.left' : 'history.joined')
-  return t(`history.member.${after ?? 'none'}`, { name: isolated(name) })
+  return t(`history.member.${after ?? 'none'}`, { name: name ? isolated(name) : t('history.deletedMember') })
 }

@@ -1,0 +1,70 @@
+import assert from 'node:assert/strict'
+import { describe, test } from 'node:test'
+import { join, setRole, signedInAs } from '../helper/invitations.ts'
+import { type Client, Program, sharedSite, tokenFor, visibleText } from '../helper.ts'
+
+describe('membership changes in the history', () => {
+  const site = sharedSite('sqlite')
+
+  /** Each line as `user: text`, the oldest first. */
+  const readLines = async (client: Client, base: string) => {
+    const { text } = await client.get(`${base}/historico`, { 'accept-language': 'en' })
+    return [...text.matchAll(/<p><a href="[^"]*historico\/\d+">(.*?)<\/a>.*?<bdi[^>]*>(.*?)<\/bdi>/g)]
+      .map(([, what = '', who]) => `${who}: ${visibleText(what).replace(/[\u2068\u2069]/g, '')}`)
+      .reverse()
+  }
+
+  test('the page shows who joined, left, was removed or got another role', async t => {
+    const ana = await signedInAs(t, site.server, 'Ana')
+    const rui = await signedInAs(t, site.server, 'Rui')
+    const eva = await signedInAs(t, site.server, 'Eva')
+    const base = await join(ana, rui, { role: 'writer' })
+    for (const role of ['reader', 'reader', 'writer']) await setRole(ana, rui, role)
+    await rui.post(`${base}/partilhar/sair`)
+    await join(ana, rui)
+    await setRole(ana, rui, 'none')
+    await join(ana, eva)
+    await setRole(ana, eva, 'owner')
+    assert.deepEqual(await readLines(eva, base), [
+      'Rui: Joined the list.',
+      'Ana: Let Rui only see the list.',
+      'Ana: Let Rui change the list.',
+      'Rui: Left the list.',
+      'Rui: Joined the list.',
+      'Ana: Removed Rui from the list.',
+      'Eva: Joined the list.',
+      'Ana: Made Eva the owner.'
+    ])
+    assert.doesNotMatch(eva.page, /\/anular"/, 'they cannot be undone')
+    assert.equal((await eva.get(`${base}/historico/1`)).status, 200)
+  })
+
+  test('the page shows a member without a stored name as a deleted account', async t => {
+    const ana = await signedInAs(t, site.server, 'Ana')
+    const zeca = await signedInAs(t, site.server, 'Zeca')
+    const base = await join(ana, zeca)
+    await setRole(ana, zeca, 'none')
+    for (const change of [`json_set(detail, '$.member.name', '')`, `json_remove(detail, '$.member.name')`]) {
+      await site.database.query(`update changes set detail = ${change} where list_id = ${base.split('/')[2]}`)
+      assert.equal((await readLines(ana, base)).at(-1), 'Ana: Removed a deleted account from the list.')
+    }
+  })
+
+  test('the API names the member and both roles', async t => {
+    const ana = await signedInAs(t, site.server, 'Ana')
+    const rui = await signedInAs(t, site.server, 'Rui')
+    await join(ana, rui, { role: 'writer' })
+    const api = new Program(site.server, await tokenFor(site, ana.account.email))
+    const { members } = (await api.get('/lists/first/members')).json() as { members: { id: unknown }[] }
+    await setRole(ana, rui, 'none')
+    const { changes } = (await api.get('/lists/first/history')).json() as { changes: { member?: object }[] }
+    const member = { id: members[1]?.id, name: 'Rui' }
+    assert.deepEqual(
+      changes.map(change => change.member),
+      [
+        { ...member, before: 'writer', after: null },
+        { ...member, before: null, after: 'writer' }
+      ]
+    )
+  })
+})
