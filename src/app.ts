@@ -287,7 +287,7 @@ export async function buildApp({
       if (openId) openIdAccountPage(members, { ...openId, accounts })
       tokensPage(members, { tokens, accounts })
       searchPage(members, { search: searchRules(store) })
-      accountDataPages(members, { accounts, data: accountDataRules(store) })
+      accountDataPages(members, { store, accounts, data: accountDataRules(store) })
     })
   })
   return app

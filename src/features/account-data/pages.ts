@@ -5,27 +5,38 @@ import type { AccountData } from '../../accounts/data-copy.ts'
 import { confirmationForm } from '../../accounts/schema.ts'
 import { fieldsOf } from '../../http/forms.ts'
 import { forgetAccount, visitorOf } from '../../http/known-browser.ts'
+import { nameOfList } from '../../http/list-door.ts'
 import { clearWhatScriptsKept } from '../../http/log-out.ts'
 import { getAccount } from '../../http/members.ts'
 import { refusePassword } from '../../http/refused-attempts.ts'
 import { nothingWrong, respond, type Wrong } from '../../http/respond.ts'
 import { logSecurity } from '../../http/security-log.ts'
 import { signOut } from '../../http/session.ts'
+import type { Store } from '../../open-store.ts'
+import { isolated } from '../../text.ts'
+import { findInheritedLists } from './inherited-lists.ts'
 
 const LEAVE = '/conta/apagar'
 
 /** A copy of all that an account has, and its end. */
 export function accountDataPages(
   app: FastifyInstance,
-  { accounts, data }: { accounts: Accounts; data: AccountData }
+  { store, accounts, data }: { store: Store; accounts: Accounts; data: AccountData }
 ): void {
-  const show = async (request: FastifyRequest, reply: FastifyReply, wrong: Wrong) =>
-    reply.page('leave', {
+  const show = async (request: FastifyRequest, reply: FastifyReply, wrong: Wrong) => {
+    const { db } = request
+    const { id } = getAccount(request)
+    const inherited = await findInheritedLists(store, db, id)
+    const inheritedItemCount = inherited.reduce((sum, { itemCount }) => sum + itemCount, 0)
+    return reply.page('leave', {
       fields: confirmationForm.fields,
-      lacksPassword: !(await accounts.hasPassword(request.db, getAccount(request).id)),
-      itemCount: await data.countItems(request.db, getAccount(request).id),
+      lacksPassword: !(await accounts.hasPassword(db, id)),
+      // A member may delete items between the two counts.
+      itemCount: Math.max(0, (await data.countItems(db, id)) - inheritedItemCount),
+      inherited: inherited.map(list => ({ list: isolated(nameOfList(request, list)), name: isolated(list.heir) })),
       ...wrong
     })
+  }
 
   app.get('/conta/copia.json', async (request, reply) => {
     const now = new Date()

@@ -11,12 +11,16 @@ export const accountData: Texts<typeof pt> = {
   'data.leave': 'Delete the account',
   'leave.title': 'Delete the account?',
   'leave.text': {
-    one: 'The account {email} is deleted: the lists with {count} item, their history and the sessions on all devices.',
+    one: 'The account {email} is deleted: the lists without other members, with {count} item, their history and the sessions on all devices.',
     other:
-      'The account {email} is deleted: the lists with {count} items, their history and the sessions on all devices.'
+      'The account {email} is deleted: the lists without other members, with {count} items, their history and the sessions on all devices.'
   },
-  'leave.forever':
-    'This cannot be undone, not even by whoever runs this site. Lists that you share stay with the other people on them.',
+  'leave.inherited': {
+    one: 'This shared list stays, with a new owner:',
+    other: 'These shared lists stay, each with a new owner:'
+  },
+  'leave.heir': '“{list}” goes to {name}.',
+  'leave.forever': 'This cannot be undone, not even by whoever runs this site.',
   'leave.copy': 'Before that, you can download a copy of it all (JSON)',
   'leave.submit': 'Delete account permanently',
   'leave.stay': 'Keep the account',

@@ -11,12 +11,16 @@ export const accountData: Texts<typeof pt> = {
   'data.leave': 'Borrar la cuenta',
   'leave.title': '¿Borrar la cuenta?',
   'leave.text': {
-    one: 'Se borra la cuenta {email}: las listas con {count} artículo, su historial y las sesiones en todos los dispositivos.',
+    one: 'Se borra la cuenta {email}: las listas sin otros miembros, con {count} artículo, su historial y las sesiones en todos los dispositivos.',
     other:
-      'Se borra la cuenta {email}: las listas con {count} artículos, su historial y las sesiones en todos los dispositivos.'
+      'Se borra la cuenta {email}: las listas sin otros miembros, con {count} artículos, su historial y las sesiones en todos los dispositivos.'
   },
-  'leave.forever':
-    'Ni siquiera quien gestiona este sitio puede deshacerlo. Las listas que compartes pasan a las otras personas que las usan.',
+  'leave.inherited': {
+    one: 'Esta lista compartida se conserva y cambia de dueño:',
+    other: 'Estas listas compartidas se conservan y cambian de dueño:'
+  },
+  'leave.heir': '«{list}» pasa a {name}.',
+  'leave.forever': 'Ni siquiera quien gestiona este sitio puede deshacerlo.',
   'leave.copy': 'Antes puedes descargar una copia de todo (JSON)',
   'leave.submit': 'Borrar la cuenta para siempre',
   'leave.stay': 'Conservar la cuenta',

@@ -8,12 +8,16 @@ export const accountData = {
   'data.leave': 'Apagar a conta',
   'leave.title': 'Apagar a conta?',
   'leave.text': {
-    one: 'Apaga-se a conta {email}: as listas com {count} artigo, o histórico delas e as sessões em todos os aparelhos.',
+    one: 'Apaga-se a conta {email}: as listas sem outros membros, com {count} artigo, o histórico delas e as sessões em todos os aparelhos.',
     other:
-      'Apaga-se a conta {email}: as listas com {count} artigos, o histórico delas e as sessões em todos os aparelhos.'
+      'Apaga-se a conta {email}: as listas sem outros membros, com {count} artigos, o histórico delas e as sessões em todos os aparelhos.'
   },
-  'leave.forever':
-    'Isto não se pode anular, nem por quem gere este site. As listas que partilha ficam com as outras pessoas que as usam.',
+  'leave.inherited': {
+    one: 'Esta lista partilhada mantém-se e muda de dono:',
+    other: 'Estas listas partilhadas mantêm-se e mudam de dono:'
+  },
+  'leave.heir': '«{list}» passa para {name}.',
+  'leave.forever': 'Isto não se pode anular, nem por quem gere este site.',
   'leave.copy': 'Antes disso, pode transferir uma cópia de tudo (JSON)',
   'leave.submit': 'Apagar a conta para sempre',
   'leave.stay': 'Manter a conta',

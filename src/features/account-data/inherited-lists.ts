@@ -1,0 +1,27 @@
+import type { Store } from '../../open-store.ts'
+import type { DbSession } from '../../store/db-session.ts'
+
+/** A shared list that outlives the deletion of its owner's account. */
+export interface InheritedList {
+  /** Empty for a first list that was never renamed. */
+  name: string
+  isFirst: boolean
+  itemCount: number
+  /** The name of the member who becomes its owner. */
+  heir: string
+}
+
+export async function findInheritedLists(
+  { lists, members }: Pick<Store, 'lists' | 'members'>,
+  db: DbSession,
+  ownerId: number
+): Promise<InheritedList[]> {
+  const heirs = await members.heirs(db, ownerId)
+  if (heirs.size === 0) return []
+  const people = await members.names(db, [...heirs.keys()])
+  const heirNames = new Map(people.filter(one => heirs.get(one.listId) === one.id).map(one => [one.listId, one.name]))
+  return (await lists.all(db, ownerId)).flatMap(({ id, name, firstOf, open, done }) => {
+    const heir = heirNames.get(id)
+    return heir === undefined ? [] : { name, isFirst: firstOf !== null, itemCount: open + done, heir }
+  })
+}

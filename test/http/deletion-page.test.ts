@@ -1,0 +1,46 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { accept, invite, join, signedInAs } from '../helper/invitations.ts'
+import { makeList } from '../helper/list-pages.ts'
+import { eventually, forEachEngine, sharedSite, visibleText } from '../helper.ts'
+
+forEachEngine('the page for deleting an account', engine => {
+  const site = sharedSite(engine)
+
+  test('counts only the items that are deleted, and names who inherits each shared list', async t => {
+    const ana = await signedInAs(t, site.server, 'Ana')
+    const rui = await signedInAs(t, site.server, 'Rui')
+    const eva = await signedInAs(t, site.server, 'Eva')
+    const readPage = async () =>
+      visibleText((await ana.get('/conta/apagar', { 'accept-language': 'en' })).text).replace(/[\u2068\u2069]/g, '')
+    const [party, own] = [await makeList(ana, 'Festa'), await makeList(ana, 'Prendas')]
+    await ana.post('/carrinho/', { entry: 'sal\npão\n[x] leite\novos' })
+    await ana.post(`/listas/${party}/`, { entry: 'bolo\nvelas' })
+    await ana.post(`/listas/${own}/`, { entry: 'livro' })
+    assert.match(await readPage(), / 7 items/)
+    assert.doesNotMatch(await readPage(), /new owner/)
+
+    // A writer inherits before a reader who joined earlier.
+    await join(ana, eva, { role: 'reader' })
+    const first = await join(ana, rui, { role: 'writer' })
+    await accept(eva, await invite(ana, { role: 'reader' }, `/listas/${party}`))
+    // Neither a guest link nor membership of another list changes the count.
+    await invite(ana, { guest: '1' }, `/listas/${own}`)
+    await rui.addItem()
+    await join(rui, ana)
+    const page = await readPage()
+    assert.match(page, / 1 item,/)
+    assert.match(page, /new owner: “My list” goes to Rui\. “Festa” goes to Eva\./)
+
+    assert.equal((await ana.post('/conta/apagar', { password: ana.account.password })).status, 303)
+    const getOwnerName = async (base: string) => {
+      const [row] = await site.database.query(
+        `select nome from lists join clientes on id_cliente = owner_id where id = ${base.split('/')[2]}`
+      )
+      return row?.nome
+    }
+    await eventually(async () => {
+      assert.deepEqual([await getOwnerName(first), await getOwnerName(`/listas/${party}`)], ['Rui', 'Eva'])
+    })
+  })
+})
