@@ -1,9 +1,19 @@
 import type { FastifyError, FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
-import { AppError, badRequest, listClosed, listGone, methodNotAllowed, notFound, unsupportedMedia } from '../errors.ts'
+import {
+  AppError,
+  badRequest,
+  itemGone,
+  listClosed,
+  listGone,
+  methodNotAllowed,
+  notFound,
+  unsupportedMedia
+} from '../errors.ts'
 import { type FormField, type RawForm, typed } from '../fields.ts'
 import { isForeign } from './csrf.ts'
 import type { FloodLog } from './flood-log.ts'
 import { translateFor, wantsJson } from './language.ts'
+import { listExists } from './list-door.ts'
 import { localPath, pageOfForm } from './local-path.ts'
 import { isFile } from './uploads.ts'
 
@@ -36,11 +46,8 @@ export function errorPages(app: FastifyInstance, { flood }: { flood: FloodLog })
   const noteFailure = failureLog(flood)
   app.setErrorHandler(async (raw, request, reply) => {
     const error = noteFailure(raw, request)
-    return answerError(
-      error.page === 'notFound' && isOfList(request) ? explainMissingList(request) : error,
-      request,
-      reply
-    )
+    const isMissing = error.page === 'notFound' || error.page === 'itemGone'
+    return answerError(isMissing && isOfList(request) ? await explainNotFound(request) : error, request, reply)
   })
 
   app.setNotFoundHandler(async (request, reply) => {
@@ -51,12 +58,18 @@ export function errorPages(app: FastifyInstance, { flood }: { flood: FloodLog })
   })
 }
 
-/** A list may be deleted while a tab has it open: what is sent from there, or loaded again, says so and where it is. */
-const isOfList = ({ routeOptions }: FastifyRequest) => routeOptions.url?.startsWith('/listas/:list') === true
+const isOfList = ({ routeOptions }: FastifyRequest) => /^\/(listas\/:list|carrinho)/.test(routeOptions.url ?? '')
 
-/** `list` is not set if the URL names none. */
-const explainMissingList = ({ list }: Partial<FastifyRequest>): AppError =>
-  list?.role === 'owner' && !list.isForeign ? listGone() : listClosed()
+/** Says what is missing. That may be the list itself, deleted or no longer shared while a tab had it open. */
+async function explainNotFound(request: FastifyRequest): Promise<AppError> {
+  // `list` is not set if the URL names none.
+  const { list }: Partial<FastifyRequest> = request
+  if (!list || list.isForeign) return listClosed()
+  // The status is right even if this query fails.
+  const exists = await listExists(request).catch(() => true)
+  if (!exists) return list.role === 'owner' ? listGone() : listClosed()
+  return request.routeOptions.url?.includes('/artigo/:item') ? itemGone() : notFound()
+}
 
 const METHODS = ['GET', 'HEAD', 'POST'] as const
 

@@ -1,6 +1,6 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { linkClosed, linkReads, notAllowed, notFound } from '../errors.ts'
-import { type ListAccess, type ListId, type Role, suffices } from '../lists/access.ts'
+import { isFirst, type ListAccess, type ListId, type Role, suffices } from '../lists/access.ts'
 import { isKeyUsed } from '../lists/changes.ts'
 import { parseId } from '../lists/ids.ts'
 import type { ListInfo } from '../lists/items.ts'
@@ -66,6 +66,10 @@ export async function getAccess(request: FastifyRequest, id: ListId): Promise<Li
   if (key !== undefined && (await isKeyUsed(db, account.id, key))) return access
   throw notAllowed(access.owner ?? '')
 }
+
+/** False if the list of the request was deleted. */
+export const listExists = async ({ db, list }: FastifyRequest): Promise<boolean> =>
+  isFirst(list.id) || (await memberStore.numberOf(db, list)) !== undefined
 
 /** Sets `request.list` before a handler of this scope runs. */
 export function listDoor(scope: FastifyInstance, addresses?: Addresses): void {
