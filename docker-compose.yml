@@ -87,6 +87,8 @@ x-app: &app
   # All customers of a run, and of the runs after it, come from one address.
   SIGNUP_LIMIT: 10000
   LOGIN_LIMIT: 10000
+  # The workloads write much faster than a person, and a 429 would count as a failed request.
+  WRITE_LIMIT: 1000000
   # off only to measure what stale reads would cost: scenario stale-reads.
   CAUSAL_READS: ${CAUSAL_READS:-on}
   # Scenario 09: where a web server's shared storage comes from, and the folder of it for pictures.

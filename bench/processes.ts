@@ -12,6 +12,8 @@ const SETTINGS = {
   MALLOC_MMAP_THRESHOLD_: '8388608',
   GLIBC_TUNABLES: 'glibc.malloc.hugetlb=1'
 }
+/** The benchmarks write as fast as they can with one account. */
+const NO_WRITE_LIMIT = { WRITE_LIMIT: '1000000' }
 const FLAGS = [
   '--max-semi-space-size=8',
   '--heap-growing-percent=30',
@@ -37,7 +39,7 @@ export async function start(env: Record<string, string>, folder = root): Promise
   return untilReady(port, '/health/ready', () =>
     spawn(process.execPath, [...FLAGS, 'dist/cli.js', 'serve'], {
       cwd: folder,
-      env: { ...process.env, ...SETTINGS, ...env, PORT: String(port), HOST: '127.0.0.1' },
+      env: { ...process.env, ...SETTINGS, ...NO_WRITE_LIMIT, ...env, PORT: String(port), HOST: '127.0.0.1' },
       stdio: ['ignore', 'ignore', 'inherit']
     })
   )

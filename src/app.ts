@@ -82,6 +82,7 @@ import { signupDoor } from './http/signup-door.ts'
 import { answerSocketError } from './http/socket-errors.ts'
 import { uploadRoom } from './http/uploads.ts'
 import { views } from './http/views.ts'
+import { createWriteCounter, registerWriteLimit } from './http/write-limit.ts'
 import type { Lifecycle } from './lifecycle.ts'
 import { MAX_FILE } from './lists/formats/lists-in-file.ts'
 import { historyRules } from './lists/history.ts'
@@ -192,12 +193,14 @@ export async function buildApp({
   const room = uploadRoom({ bytes: MAX_SENT_MB * MEGABYTE, heldBytes: 3 * MAX_SENT_MB * MEGABYTE, ofAccount: 2 })
   const history = historyRules(store)
   const tokens = tokenRules(store, logBackgroundFailure(app, 'the use of a token was not noted'))
+  const countWrite = await createWriteCounter(app, config.writeLimit)
 
   const describeApi = await api(app, {
     config,
     lifecycle,
     tokens,
     flood,
+    countWrite,
     routes(programs) {
       accountApi(programs)
       itemsApi(programs, { carts, history })
@@ -241,7 +244,7 @@ export async function buildApp({
     if (openId) await openIdLogin(site, { ...openId, accounts, maySignUp: signupDoor(config, sharing) })
     await resetPages(site, { config, accounts })
     await invitationPage(site, { sharing })
-    await guestPage(site, { carts, sharing })
+    await guestPage(site, { carts, sharing, countWrite })
     languageChoice(site)
     const watcher = listWatcher(store, logBackgroundFailure(app, 'lists were not looked at'))
     liveStream(site, { lifecycle, tokens, watcher })
@@ -250,6 +253,7 @@ export async function buildApp({
     if (config.clusterPage) clusterPage(site, { config, lifecycle, store })
     await site.register(async members => {
       membersOnly(members)
+      registerWriteLimit(members, countWrite)
       rememberLastList(members)
       const json = listJson({ carts, serverName: lifecycle.serverName })
       await listPages(members, async pages => {

@@ -61,6 +61,8 @@ export interface Config {
   loginLimit: number
   /** Requests that a token may make of this server within a minute. */
   apiLimit: number
+  /** Writes per minute that this server accepts from an account, by pages and tokens together. */
+  writeLimit: number
   /** Whether there is `/cluster`, the page for demonstrations. */
   clusterPage: boolean
   /** Whether the end of each page names the web server and the database node that answered. */
@@ -88,6 +90,7 @@ export function readConfig(env: Env = process.env): Config {
   const dataDir = resolve(reader.path('DATA_DIR') ?? './data')
   const database = readDatabase(reader, dataDir)
   const publicUrl = readPublicUrl(reader)
+  const apiLimit = reader.integer('API_LIMIT', 600, 1, 1_000_000)
   const config: Config = {
     host: readHost(reader),
     port: reader.integer('PORT', 5000, 0, 65_535),
@@ -119,7 +122,9 @@ export function readConfig(env: Env = process.env): Config {
     signup: reader.oneOf('SIGNUP', 'open', ['open', 'closed']),
     signupLimit: reader.integer('SIGNUP_LIMIT', 100, 1, 10_000),
     loginLimit: reader.integer('LOGIN_LIMIT', 50, 1, 10_000),
-    apiLimit: reader.integer('API_LIMIT', 600, 1, 1_000_000),
+    apiLimit,
+    // The default fits a browser's full outbox of 1,000 changes, and never undercuts a raised API_LIMIT.
+    writeLimit: reader.integer('WRITE_LIMIT', Math.max(1200, apiLimit), 1, 1_000_000),
     clusterPage: reader.oneOf('CLUSTER_PAGE', 'on', ['on', 'off']) === 'on',
     serverLine: reader.oneOf('SERVER_LINE', 'off', ['on', 'off']) === 'on',
     drainMs: reader.integer('DRAIN_MS', 3000, 0, 600_000),

@@ -146,11 +146,11 @@ interface ResendForm {
 }
 
 /**
- * What was typed, to be sent again with one press: after an expired form, or while the database is away. Null where
- * another site may have written it, undefined where sending again is no answer.
+ * What was typed, to be sent again with one press: after an expired form, at a rate limit, or while the database is away. Null
+ * where another site may have written it, undefined where sending again is no answer.
  */
 function resendForm(error: AppError, request: FastifyRequest): ResendForm | null | undefined {
-  if (error.code !== 'csrf' && error.statusCode !== 503 && error.statusCode !== 504) return undefined
+  if (error.code !== 'csrf' && ![429, 503, 504].includes(error.statusCode)) return undefined
   const { form, holdsFile } = request.routeOptions.config
   // What was typed in the place of a file can be held, the file cannot.
   if (holdsFile && !(form && request.body && !Object.values(request.body).some(isFile))) return undefined

@@ -55,6 +55,12 @@ export const common: Texts<typeof pt> = {
     'The database takes no changes just now. What was on your list is still there to be read; what you sent just now is not saved yet.',
   'busy.title': 'Many people are signing in',
   'busy.text': 'Wait a few seconds and try again. Nothing was lost.',
+  'tooManyRequests.title': 'Too many requests from this network',
+  'tooManyRequests.text': 'Wait a minute and try again.',
+  'tooManyWrites.title': 'Too many changes in a short time',
+  'tooManyWrites.text': 'This one is not saved yet. Wait a minute and send it again.',
+  'tooManyWrites.api':
+    'This account may make {max} changes a minute, with all of its tokens and sessions together. Wait {wait} s.',
   'notFound.title': 'This page does not exist',
   'notFound.text': 'The address may be wrong, or the page has moved.',
   'notAllowed.title': 'You can’t change this list',

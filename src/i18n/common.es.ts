@@ -55,6 +55,12 @@ export const common: Texts<typeof pt> = {
     'La base de datos no acepta cambios en este momento. Lo que ya estaba en la lista sigue ahí y se puede ver; lo que acabas de enviar todavía no se ha guardado.',
   'busy.title': 'Hay mucha gente entrando',
   'busy.text': 'Espera unos segundos e inténtalo otra vez. No se ha perdido nada.',
+  'tooManyRequests.title': 'Demasiadas peticiones desde esta red',
+  'tooManyRequests.text': 'Espera un minuto e inténtalo otra vez.',
+  'tooManyWrites.title': 'Demasiados cambios en poco tiempo',
+  'tooManyWrites.text': 'Este todavía no se ha guardado. Espera un minuto y envíalo otra vez.',
+  'tooManyWrites.api':
+    'Esta cuenta puede hacer {max} cambios por minuto, entre todos sus tokens y sesiones. Espera {wait} s.',
   'notFound.title': 'Esta página no existe',
   'notFound.text': 'La dirección puede estar mal, o la página se ha movido.',
   'notAllowed.title': 'No puedes cambiar esta lista',

@@ -52,6 +52,12 @@ export const common = {
     'A base de dados não aceita alterações neste momento. O que já estava na lista continua lá e pode ser visto; o que enviou agora ainda não foi guardado.',
   'busy.title': 'Há muita gente a entrar',
   'busy.text': 'Espere uns segundos e tente outra vez. Nada se perdeu.',
+  'tooManyRequests.title': 'Demasiados pedidos desta rede',
+  'tooManyRequests.text': 'Espere um minuto e tente outra vez.',
+  'tooManyWrites.title': 'Demasiadas alterações em pouco tempo',
+  'tooManyWrites.text': 'Esta ainda não foi guardada. Espere um minuto e envie-a outra vez.',
+  'tooManyWrites.api':
+    'Esta conta pode fazer {max} alterações por minuto, no conjunto dos seus tokens e sessões. Espere {wait} s.',
   'notFound.title': 'Esta página não existe',
   'notFound.text': 'O endereço pode estar errado, ou a página mudou de sítio.',
   'notAllowed.title': 'Só quem tem esta lista a pode alterar',

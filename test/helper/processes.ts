@@ -33,6 +33,8 @@ export const serverEnv: Env = {
   DRAIN_MS: '0',
   // Browsers and programs of a test all come from one address.
   SIGNUP_LIMIT: '10000',
+  // Load tests and the simulation write much faster than a person.
+  WRITE_LIMIT: '1000000',
   ...limits
 }
 

@@ -25,7 +25,7 @@ import { ticksAfterLogin } from './row-forms.ts'
 const addForms: AnyForm = {
   fields: { ...quickForm.fields, ...entryForm.fields },
   hidden: ['operation', 'merge'],
-  repeated: ['boxes', 'was', 'done'],
+  repeated: ['boxes', 'was', 'done', 'loja'],
   afterLogin: raw => ({
     ...ticksAfterLogin(raw),
     ...(typeof raw.loja === 'string' && { typed: [{ name: 'loja', value: raw.loja }] })

@@ -7,6 +7,7 @@ import { languageOf, translateFor } from '../../http/language.ts'
 import { linkScope } from '../../http/link-scope.ts'
 import { guestDoor } from '../../http/list-door.ts'
 import { nothingWrong, respond, type Wrong } from '../../http/respond.ts'
+import { registerWriteLimit, type WriteCounter } from '../../http/write-limit.ts'
 import { textOf } from '../../i18n/index.ts'
 import { newKey } from '../../keys.ts'
 import { quickForm } from '../../lists/item-schema.ts'
@@ -29,7 +30,7 @@ const guestForm: AnyForm = {
 /** A list for whoever has a guest's link: to be read, or to be ticked and added to as well. */
 export async function guestPage(
   site: FastifyInstance,
-  { carts, sharing }: { carts: Carts; sharing: Sharing }
+  { carts, sharing, countWrite }: { carts: Carts; sharing: Sharing; countWrite: WriteCounter }
 ): Promise<void> {
   const addressOf = ({ list }: FastifyRequest, page: number) => (page === 1 ? list.base : `${list.base}?pagina=${page}`)
 
@@ -81,6 +82,7 @@ export async function guestPage(
   await site.register(async pages => {
     await linkScope(pages)
     guestDoor(pages, sharing)
+    registerWriteLimit(pages, countWrite)
 
     pages.get('/p/:token', (request, reply) => show(request, reply, '', nothingWrong))
 

@@ -7,6 +7,7 @@ import type { Lifecycle } from '../../lifecycle.ts'
 import { failureLog } from '../error-pages.ts'
 import type { FloodLog } from '../flood-log.ts'
 import { listDoor, parseListId } from '../list-door.ts'
+import type { WriteCounter } from '../write-limit.ts'
 import { bearer, getCaller } from './bearer.ts'
 import { bodies } from './bodies.ts'
 import { document } from './document.ts'
@@ -23,6 +24,7 @@ interface ApiParts {
   lifecycle: Lifecycle
   tokens: Tokens
   flood: FloodLog
+  countWrite: WriteCounter
   /** Adds the routes, below API. */
   routes: (api: FastifyInstance) => void
 }
@@ -33,7 +35,7 @@ interface ApiParts {
  */
 export async function api(
   app: FastifyInstance,
-  { config, lifecycle, tokens, flood, routes }: ApiParts
+  { config, lifecycle, tokens, flood, countWrite, routes }: ApiParts
 ): Promise<() => object> {
   let described: () => object = () => ({})
   await app.register(
@@ -63,6 +65,16 @@ export async function api(
           keyGenerator: request => getCaller(request).tokenId,
           errorResponseBuilder: (_request, { ttl, max }) =>
             new Problem('rate_limited', { params: { max, wait: Math.ceil(ttl / 1000) } })
+        })
+        // After the token's own limit, so that one runaway client does not use up the account's.
+        authorised.addHook('preParsing', async request => {
+          const wait = await countWrite(request)
+          if (wait === undefined) return
+          throw new Problem('rate_limited', {
+            text: 'tooManyWrites.api',
+            params: { max: config.writeLimit, wait },
+            headers: { 'retry-after': String(wait) }
+          })
         })
         refuseInProgress(authorised)
         listDoor(authorised, { readId: parseListId, baseOf: id => `${API}/lists/${id}` })
