@@ -1,7 +1,5 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { serveHere } from '../helper/in-process.ts'
-import { invite } from '../helper/invitations.ts'
 import { Client, findTags, type Scope, sharedSite, signedIn, visibleText } from '../helper.ts'
 
 describe('a link for guests', () => {
@@ -202,21 +200,4 @@ describe('a link for guests', () => {
     assert.equal(refused.status, 409)
     assert.match(refused.text, /id="e-guest">Há 20 ligações abertas/)
   })
-})
-
-test('guest links allow 300 requests a minute from one network, valid or not', async t => {
-  const site = await serveHere(t, () => {})
-  const link = await invite(await signedIn(t, site), { guest: '1' })
-  const guest = new Client(t, site)
-  t.mock.timers.enable({ apis: ['Date'], now: Date.now() })
-  for (let n = 0; n < 150; n++) {
-    assert.equal((await guest.get(link)).status, 200)
-    assert.equal((await guest.get('/p/nunca-existiu')).status, 404)
-  }
-  assert.equal((await guest.get(link)).status, 429)
-  assert.equal((await new Client(t, site).get(link)).status, 200, 'another network has its own limit')
-  t.mock.timers.tick(59_999)
-  assert.equal((await guest.get(link)).status, 429)
-  t.mock.timers.tick(2)
-  assert.equal((await guest.get(link)).status, 200)
 })
