@@ -89,6 +89,7 @@ x-app: &app
   LOGIN_LIMIT: 10000
   # The workloads write much faster than a person, and a 429 would count as a failed request.
   WRITE_LIMIT: 1000000
+  HISTORY_LIMIT_MB: 0
   # off only to measure what stale reads would cost: scenario stale-reads.
   CAUSAL_READS: ${CAUSAL_READS:-on}
   # Scenario 09: where a web server's shared storage comes from, and the folder of it for pictures.

@@ -13,7 +13,7 @@ const SETTINGS = {
   GLIBC_TUNABLES: 'glibc.malloc.hugetlb=1'
 }
 /** The benchmarks write as fast as they can with one account. */
-const NO_WRITE_LIMIT = { WRITE_LIMIT: '1000000' }
+const NO_WRITE_LIMIT = { WRITE_LIMIT: '1000000', HISTORY_LIMIT_MB: '0' }
 const FLAGS = [
   '--max-semi-space-size=8',
   '--heap-growing-percent=30',

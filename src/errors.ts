@@ -7,6 +7,8 @@ type ErrorPage =
   | 'csrf.cookies'
   | 'unavailable'
   | 'busy'
+  | 'tooManyRequests'
+  | 'tooManyWrites'
   | 'picturesAway'
   | 'full'
   | 'historyFull'

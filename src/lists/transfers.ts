@@ -107,7 +107,6 @@ export function transferRules({ items, changes, members }: Store) {
       if (found.length === 0 && !strict) throw new CalledOff<Nothing>({ status: 'nothing' })
       const contents = found.map(item => ({ ...contentOf(item), uid: null, doneAt: null }))
       const became = await addAll(tx, list, contents, merge)
-      // After merging, which may leave some pictures behind.
       const pictures = picturesOf(became.items.map(({ after }) => after))
       await handOnPictures(tx, pictures, from.ownerId, { ownerId: list.ownerId, ...asked })
       const added = became.items.flatMap(({ before, after }) =>

@@ -257,8 +257,9 @@ export function createWriter({ canSignUp, changed, compared }: Options): Writer 
     pending.tries += 1
     tell()
     const answer = await sendForm(kind === 'add' ? '/carrinho/' : '/apagar_artigo', fields)
-    isUnanswered = !answer
-    if (!answer) return
+    // A 429 does not say whether an earlier try succeeded, so the write is retried.
+    isUnanswered = !answer || answer.status === 429
+    if (!answer || isUnanswered) return
     if (answer.isSignedOut) return noteSignedOut()
     if (answer.ok) return acknowledge(book)
     if (typeof answer.json.csrfToken === 'string') {

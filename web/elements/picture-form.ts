@@ -46,7 +46,8 @@ class PictureForm extends HTMLElement {
       timeoutMs: TIMEOUT_MS
     })
     const needsLogin = response !== undefined && isSignedOut(response)
-    if (response && isOurPage(response) && !needsLogin) {
+    // At the rate limit the picture waits in the outbox, as it does in an outage.
+    if (response && isOurPage(response) && !needsLogin && response.status !== 429) {
       this.setSending(false)
       return this.showPage(response.text, input)
     }

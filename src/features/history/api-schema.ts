@@ -47,6 +47,8 @@ const fieldsSchema = Type.Object(
   },
   { $id: 'Fields', description: 'Fields of an item.', examples: [{ quantity: 2 }] }
 )
+const roleOrNull = (description: string) =>
+  Type.Union([Type.String({ enum: ['owner', 'writer', 'reader'] }), Type.Null()], { description })
 const entrySchema = Type.Object(
   {
     version: Type.Integer({ description: 'The number of the change.' }),
@@ -64,6 +66,17 @@ const entrySchema = Type.Object(
     canUndo: Type.Boolean({ description: 'Whether it may be undone, unless something else happened meanwhile.' }),
     undoneBy: Type.Union([Type.Integer(), Type.Null()], { description: 'The change that took it back.' }),
     undoes: Type.Optional(Type.Integer({ description: 'The change that it took back.' })),
+    member: Type.Optional(
+      Type.Object(
+        {
+          id: Type.String({ description: 'The id of the member.' }),
+          name: Type.Union([Type.String(), Type.Null()], { description: 'The name; null for a deleted account.' }),
+          before: roleOrNull('The earlier role; null if the member joined.'),
+          after: roleOrNull('The new role; null if the member left or was removed.')
+        },
+        { description: 'Whose membership changed, if the kind is `member`.' }
+      )
+    ),
     items: Type.Array(
       Type.Object({
         id: Type.String({ description: 'The item.' }),

@@ -36,6 +36,9 @@ const asJson = (
   ...{ version, kind, at: new Date(at).toISOString(), who, canUndo, undoneBy },
   ...(accountId === GUEST && { byGuest: true }),
   ...(detail.undoes !== undefined && { undoes: detail.undoes }),
+  ...(detail.member && {
+    member: { ...detail.member, id: String(detail.member.id), name: detail.member.name || null }
+  }),
   items: detail.items.map(({ id, before, after }) => ({
     id: idOf(id),
     before: asFields(before),

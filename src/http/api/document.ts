@@ -15,6 +15,7 @@ is a 422. While the first is still at work, the same request waits for it, two s
 happened since a version. Lists and items have an \`ETag\`; what would overwrite what somebody else may have changed wants it as \`If-Match\`.
 
 **Limits.** A token's requests are counted by each web server for itself, in the headers \`RateLimit-*\`; one too many is a 429 with \`Retry-After\`.
+The writes of an account are limited in the same way, over all its tokens and sessions.
 
 **Problems** are RFC 9457, in the language of \`Accept-Language\`, with a \`code\` for programs.`
 
