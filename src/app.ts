@@ -67,6 +67,7 @@ import { csrf } from './http/csrf.ts'
 import { answerBarely, errorPages, failureLog } from './http/error-pages.ts'
 import { floodLog } from './http/flood-log.ts'
 import { forms, MAX_BODY_BYTES } from './http/forms.ts'
+import { registerHistoryTurns } from './http/history-turns.ts'
 import { knownBrowsers } from './http/known-browser.ts'
 import { languageChoice } from './http/language-choice.ts'
 import { listDoor, listPages, rememberLastList } from './http/list-door.ts'
@@ -157,6 +158,7 @@ export async function buildApp({
   proxies(app, { config })
   // For programs: no session, no cookies, no pages.
   requestScope(app, { config, lifecycle, store, flood })
+  registerHistoryTurns(app)
   signOfLife(app, { config, lifecycle })
   const noteFailure = failureLog(flood)
   app.setErrorHandler(async (raw, request, reply) => {

@@ -10,7 +10,7 @@ import type { AccountParts } from './parts.ts'
 import type { Passwords } from './passwords.ts'
 import { resetRules } from './reset.ts'
 import { signupRules } from './signing-up.ts'
-import { oneAtATime, takeTurns } from './turns.ts'
+import { takeTurns, takeTurnsPerKey } from './turns.ts'
 
 export type Accounts = ReturnType<typeof accountRules>
 
@@ -23,7 +23,7 @@ export function accountRules(
 ) {
   // A place more than there are lanes to hash in: one asks the database while another is being hashed.
   const turn = takeTurns(hashLanes + 1)
-  const line = oneAtATime()
+  const line = takeTurnsPerKey(1)
   const parts: AccountParts = {
     store,
     passwords,

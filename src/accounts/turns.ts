@@ -61,12 +61,12 @@ export function takeTurns(places: number): InTurn {
   }
 }
 
-/** Work under one key runs one piece after the other, in the order in which it came. */
-export function oneAtATime(): InTurn {
+/** Work under one key runs at most `places` at a time, in the order in which it came. */
+export function takeTurnsPerKey(places: number): InTurn {
   const known = new Map<string, { inTurn: InTurn; users: number }>()
 
   return async (key, work) => {
-    const line = known.get(key) ?? { inTurn: takeTurns(1), users: 0 }
+    const line = known.get(key) ?? { inTurn: takeTurns(places), users: 0 }
     known.set(key, line)
     line.users++
     try {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { oneAtATime, takeTurns } from '../../src/accounts/turns.ts'
+import { takeTurns, takeTurnsPerKey } from '../../src/accounts/turns.ts'
 
 /** Work that runs until it is told to end. */
 function piece(log: string[], name: string) {
@@ -77,7 +77,7 @@ describe('turns', () => {
   })
 
   test('work under one key runs in its order, beside that of others', async () => {
-    const inTurn = oneAtATime()
+    const inTurn = takeTurnsPerKey(1)
     const log: string[] = []
     const [first, second, other] = [piece(log, 'first'), piece(log, 'second'), piece(log, 'other')]
     const all = [inTurn('a', first.run), inTurn('a', second.run), inTurn('b', other.run)]

@@ -173,17 +173,14 @@ describe('the API of pictures', () => {
 
     const other = listIn(await program.post('/lists', { name: 'Outra' }))
     const base = `/lists/${other.id}/items`
-    // On the other list there is more of it, with pictures of its own.
+    // On the other list there is more of it, with a picture of its own.
     const there = itemIn(await program.post(base, { name: 'iogurte' }))
-    const own = [
-      addedIn(await sendPicture(program, `${base}/${there.id}/pictures`, await photo())),
-      addedIn(await sendPicture(program, `${base}/${there.id}/pictures`, await photo()))
-    ].map(({ id }) => id)
+    const own = addedIn(await sendPicture(program, `${base}/${there.id}/pictures`, await photo()))
     const copied = await program.post('/lists/first/copy', { items: [item.id], to: other.id, merge: true })
     const [merged] = (copied.json() as { items: ApiItem[] }).items
     assert.deepEqual(
       merged?.pictures.map(({ id }) => id),
-      [...own, first.id]
+      [own.id, first.id, second.id]
     )
     assert.ok(merged?.pictures.every(({ url }) => url.startsWith(`/api/v1${base}/${there.id}/`)))
     for (const { url } of merged?.pictures ?? []) assert.equal((await program.get(pathOf(url))).status, 200)

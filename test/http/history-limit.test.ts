@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { createLink, createList, type Person, share, siteWithPeople, versionIn } from '../helper/people.ts'
-import { anyVersion, assertProblem, Client, forEachEngine, itemIn, type Reply, visibleText } from '../helper.ts'
+import { anyVersion, assertProblem, Client, forEachEngine, itemIn, listIn, type Reply, visibleText } from '../helper.ts'
 
 const DAY_MS = 86_400_000
 const NOTE = 'n'.repeat(500)
@@ -65,8 +65,8 @@ pimenta`
     assert.equal(page.status, 429)
     assert.match(visibleText(page.text), /daqui a 24 horas/)
     assert.match(page.text, /azeite/)
+    assert.equal(listIn(await ana.program.get(`/lists/${list}`)).open, 100 * (count + 1) + small)
     const all = await items(ana.program, list)
-    assert.equal(all.length, 100 * (count + 1) + small)
 
     assert.equal(versionIn(await addMany(ana, list, 'first')), first)
     itemIn(await ana.program.patch(`/lists/${list}/items/${all[0]?.id}`, { done: true }, anyVersion))

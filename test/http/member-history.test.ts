@@ -39,15 +39,14 @@ describe('membership changes in the history', () => {
     assert.equal((await eva.get(`${base}/historico/1`)).status, 200)
   })
 
-  test('the page shows a member without a stored name as a deleted account', async t => {
+  test('the page does not name a member whose account was deleted', async t => {
     const ana = await signedInAs(t, site.server, 'Ana')
     const zeca = await signedInAs(t, site.server, 'Zeca')
     const base = await join(ana, zeca)
     await setRole(ana, zeca, 'none')
-    for (const change of [`json_set(detail, '$.member.name', '')`, `json_remove(detail, '$.member.name')`]) {
-      await site.database.query(`update changes set detail = ${change} where list_id = ${base.split('/')[2]}`)
-      assert.equal((await readLines(ana, base)).at(-1), 'Ana: Removed a deleted account from the list.')
-    }
+    await zeca.get('/conta/apagar')
+    assert.equal((await zeca.post('/conta/apagar', { password: zeca.account.password })).status, 303)
+    assert.equal((await readLines(ana, base)).at(-1), 'Ana: Removed a deleted account from the list.')
   })
 
   test('the API names the member and both roles', async t => {

@@ -37,7 +37,10 @@ forEachEngine('links to a list', engine => {
 
   test('keep working when the page that shows them is reloaded', async t => {
     const { client } = await person(t)
-    for (const form of [{ operation: 'convite' }, { operation: 'frigorifico', guest: '1' }]) {
+    for (const form of [
+      { operation: 'convite', guest: '' },
+      { operation: 'frigorifico', guest: '1' }
+    ]) {
       const show = async () => {
         await client.get('/carrinho/partilhar')
         return /\/(convite|p)\/[\w-]{22}/.exec((await client.post('/carrinho/partilhar', form)).text)?.[0]

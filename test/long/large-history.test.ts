@@ -40,6 +40,17 @@ forEachEngine('a server with a heap of 256 MB', engine => {
     for (const page of pages) assert.equal((await ana.client.get(`${base}/${page}`)).status, 200, page)
     assert.equal((await ana.client.get(`${base}/artigo/2000000000`)).status, 404)
 
+    const atOnce = [
+      () => ana.client.get(`${base}/artigo/${item?.id}`),
+      () => ana.client.get(`${base}/historico?antes=${latest}`),
+      () => ana.program.get(`/lists/${list}/changes?since=${latest - 1}`),
+      () => ana.program.get(`/lists/${list}/history?before=${latest}`)
+    ]
+    for (const send of atOnce) {
+      const statuses = (await Promise.all(Array.from({ length: 30 }, send))).map(({ status }) => status)
+      assert.ok(statuses.includes(200) && statuses.every(status => [200, 503].includes(status)), statuses.join())
+    }
+
     const history = await ana.program.get(`/lists/${list}/history?limit=100&before=${latest + 1}`)
     const { changes, next } = history.json() as { changes: { version: number; items: unknown[] }[]; next: string }
     assert.deepEqual(

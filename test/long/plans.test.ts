@@ -214,7 +214,7 @@ async function askAll(store: Store): Promise<string[]> {
   await pictures.isNamedByItem(db, id, hash)
   await pictures.isNamedByChange(db, id, hash, now)
   await pictures.some(db, id, [hash])
-  await search.shared(db, id, 10)
+  await search.shared(db, id, undefined, 10)
   await lists.shared(db, id)
   await lists.versions(db, [id, id + 1])
   await pictures.setUnnamed(db, { accountId: id, hash, unnamedSince: null }, now)

@@ -38,7 +38,7 @@ export function accountDataPages(
     })
   }
 
-  app.get('/conta/copia.json', async (request, reply) => {
+  app.get('/conta/copia.json', { config: { readsHistory: true } }, async (request, reply) => {
     const now = new Date()
     const parts = data.copyOf(request.db, getAccount(request).id, now)
     // Read before the answer begins, so that an outage gets the usual error page.

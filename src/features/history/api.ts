@@ -66,6 +66,7 @@ export function historyApi(api: FastifyInstance, { history, carts }: { history: 
   api.get<{ Querystring: Static<typeof sinceQuery> }>(
     '/lists/:list/changes',
     {
+      config: { readsHistory: true },
       schema: {
         ...about,
         operationId: 'listChanges',
@@ -92,6 +93,7 @@ export function historyApi(api: FastifyInstance, { history, carts }: { history: 
   api.get<{ Querystring: Static<typeof historyQuery> }>(
     '/lists/:list/history',
     {
+      config: { readsHistory: true },
       schema: {
         ...about,
         operationId: 'listHistory',
@@ -115,6 +117,7 @@ export function historyApi(api: FastifyInstance, { history, carts }: { history: 
   api.post(
     '/lists/:list/changes/:version/undo',
     {
+      config: { readsHistory: true },
       schema: {
         ...about,
         operationId: 'undoChange',
@@ -141,6 +144,7 @@ export function historyApi(api: FastifyInstance, { history, carts }: { history: 
   api.post<{ Body: Static<typeof undoSinceSchema> }>(
     '/lists/:list/undo',
     {
+      config: { readsHistory: true },
       schema: {
         ...about,
         operationId: 'undoSince',

@@ -88,7 +88,7 @@ export function historyPage(pages: FastifyInstance, { history, carts, lists, pic
     })
   }
 
-  pages.get<{ Querystring: RawForm }>('/historico', async (request, reply) => {
+  pages.get<{ Querystring: RawForm }>('/historico', { config: { readsHistory: true } }, async (request, reply) => {
     const here = await read(request)
     const before = parseVersion(request.query.antes)
     const { entries, older } = await history.page(request.db, request.list, before === undefined ? {} : { before })
@@ -120,7 +120,7 @@ export function historyPage(pages: FastifyInstance, { history, carts, lists, pic
     })
   })
 
-  pages.get('/historico/:version', async (request, reply) => {
+  pages.get('/historico/:version', { config: { readsHistory: true } }, async (request, reply) => {
     const here = await read(request)
     const version = parseVersion((request.params as { version: string }).version)
     const then = version === undefined ? undefined : await history.asItWas(request.db, request.list, version)
@@ -174,7 +174,10 @@ export function historyPage(pages: FastifyInstance, { history, carts, lists, pic
     ['anular', 'undo', 'flash.tookBack'],
     ['repor', 'undoSince', 'flash.wentBack']
   ] as const) {
-    const options = { compress: false, config: { form: listButtons, page: `${pages.prefix}/` } } as const
+    const options = {
+      compress: false,
+      config: { form: listButtons, page: `${pages.prefix}/`, readsHistory: true }
+    } as const
     pages.post(`/historico/:version/${path}`, options, async (request, reply) => {
       const { db, list } = request
       await read(request)

@@ -132,7 +132,7 @@ export function listActions(pages: FastifyInstance, { carts, history }: Parts): 
     return done(request, reply, version, message, { status, removed, kept })
   })
 
-  pages.post('/anular', options, async (request, reply) => {
+  pages.post('/anular', { ...options, config: { ...options.config, readsHistory: true } }, async (request, reply) => {
     const fields = fieldsOf(request)
     const version = parseVersion(fields.version)
     if (version === undefined) throw badRequest()

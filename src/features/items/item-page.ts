@@ -3,6 +3,7 @@ import { notFound } from '../../errors.ts'
 import { type AnyForm, type RawForm, typed } from '../../fields.ts'
 import { pageKey, refuseForm } from '../../http/actions.ts'
 import { fieldsOf } from '../../http/forms.ts'
+import { inHistoryTurn } from '../../http/history-turns.ts'
 import { languageOf, translateFor } from '../../http/language.ts'
 import { nothingWrong, respond, type Wrong } from '../../http/respond.ts'
 import { newKey } from '../../keys.ts'
@@ -62,7 +63,9 @@ export function itemPage(
     { item, form, seen, choices }: Shown,
     wrong: Wrong
   ) => {
-    const writers = item.isShared ? await history.writersOf(request.db, request.list, item) : undefined
+    const writers = item.isShared
+      ? await inHistoryTurn(request, () => history.writersOf(request.db, request.list, item))
+      : undefined
     return reply.page('item', {
       base: request.list.base,
       item,
@@ -105,7 +108,10 @@ export function itemPage(
     if (!item) {
       // A list that is still on a screen may lead to what somebody removed since. Any other address has never been a page.
       const id = idIn(request)
-      const removal = id === undefined ? undefined : await history.removalOf(request.db, request.list, [id])
+      const removal =
+        id === undefined
+          ? undefined
+          : await inHistoryTurn(request, () => history.removalOf(request.db, request.list, [id]))
       if (!removal) throw notFound()
       return itemRemoved(request, reply)
     }

@@ -1,5 +1,6 @@
 import type { FastifyReply, FastifyRequest } from 'fastify'
 import { fieldsOf } from '../../http/forms.ts'
+import { inHistoryTurn } from '../../http/history-turns.ts'
 import { translateFor } from '../../http/language.ts'
 import { respond } from '../../http/respond.ts'
 import type { Said } from '../../i18n/index.ts'
@@ -28,7 +29,7 @@ export async function respondRemoved(
   json?: object
 ): Promise<unknown> {
   const { db, list } = request
-  const removal = await history.removalOf(db, list, ids)
+  const removal = await inHistoryTurn(request, () => history.removalOf(db, list, ids))
   const message = messageOf(removal, ids.length)
   const undo = removal && suffices(list.role, 'writer') && { path: `${list.base}/anular`, version: removal.version }
   return respond(request, reply, {

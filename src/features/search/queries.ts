@@ -20,6 +20,8 @@ export type ItemRow = Pick<typeof items.$inferSelect, keyof typeof itemColumns>
 export type ListRow = Pick<typeof lists.$inferSelect, 'id' | 'firstOf' | 'name' | 'putAwayAt'>
 type SharedRow = ItemRow & Pick<ListRow, 'putAwayAt'> & { list: string; owner: string }
 
+const isBefore = (id: number | undefined) => lte(items.id, id === undefined ? MAX_ID : id - 1)
+
 /** What an account has on all its lists. */
 export const searchStore = {
   /** The newest first, at most `limit`, of those before item `before`. */
@@ -27,19 +29,19 @@ export const searchStore = {
     db
       .select(itemColumns)
       .from(items)
-      .where(and(eq(items.accountId, accountId), lte(items.id, before === undefined ? MAX_ID : before - 1)))
+      .where(and(eq(items.accountId, accountId), isBefore(before)))
       .orderBy(desc(items.id))
       .limit(limit),
 
-  /** On lists that others share with the account, the newest first, at most `limit`; `listId` is the number of the list. */
-  shared: async (db: Db, accountId: number, limit: number): Promise<SharedRow[]> =>
+  /** On lists that others share with the account, like `items`; `listId` is the number of the list. */
+  shared: async (db: Db, accountId: number, before: number | undefined, limit: number): Promise<SharedRow[]> =>
     db
       .select({ ...itemColumns, listId: lists.id, list: lists.name, owner: accounts.name, putAwayAt: lists.putAwayAt })
       .from(members)
       .innerJoin(lists, and(eq(lists.id, members.listId), isNull(lists.removedAt)))
       .innerJoin(accounts, eq(accounts.id, lists.ownerId))
       .innerJoin(items, and(eq(items.accountId, lists.ownerId), eq(items.listId, placeOfItems)))
-      .where(eq(members.accountId, accountId))
+      .where(and(eq(members.accountId, accountId), isBefore(before)))
       .orderBy(desc(items.id))
       .limit(limit),
 

@@ -47,26 +47,38 @@ export function searchRules({ search }: Store) {
         thousandths: quantityIn({ quantity, thousandths }),
         list
       })
-      let isCut = true
-      let before: number | undefined
-      for (let read = 0; read < MAX_READ; read += PART) {
-        const part = await search.items(db, accountId, before, PART)
-        for (const item of part) {
-          const list = lists.get(item.listId)
-          if (!list || !hasAll(words, item)) continue
-          if (found.length === MAX_FOUND) return { found, more: true }
-          found.push(asFound(item, list))
+      /** Searches items a part at a time. Returns whether it left some out. */
+      const searchIn = async <Row extends ItemRow>(
+        read: (before: number | undefined) => Promise<Row[]>,
+        toFound: (row: Row) => Found | undefined
+      ): Promise<boolean> => {
+        let before: number | undefined
+        for (let count = 0; count < MAX_READ; count += PART) {
+          const part = await read(before)
+          for (const row of part) {
+            const item = hasAll(words, row) && toFound(row)
+            if (!item) continue
+            if (found.length === MAX_FOUND) return true
+            found.push(item)
+          }
+          if (part.length < PART) return false
+          before = part.at(-1)?.id
         }
-        isCut = part.length === PART
-        if (!isCut) break
-        before = part.at(-1)?.id
+        return true
       }
-      const shared = (await search.shared(db, accountId, MAX_READ)).filter(item => hasAll(words, item))
-      const theirs = shared.map(({ list: name, owner, putAwayAt, ...item }) =>
-        asFound(item, { id: item.listId, name, owner, putAwayAt })
+      const hasMoreOwn = await searchIn(
+        before => search.items(db, accountId, before, PART),
+        item => {
+          const list = lists.get(item.listId)
+          return list && asFound(item, list)
+        }
       )
-      const all = [...found, ...theirs]
-      return { found: all.slice(0, MAX_FOUND), more: isCut || all.length > MAX_FOUND }
+      if (hasMoreOwn && found.length === MAX_FOUND) return { found, more: true }
+      const hasMoreShared = await searchIn(
+        before => search.shared(db, accountId, before, PART),
+        ({ list: name, owner, putAwayAt, ...item }) => asFound(item, { id: item.listId, name, owner, putAwayAt })
+      )
+      return { found, more: hasMoreOwn || hasMoreShared }
     }
   }
 }
