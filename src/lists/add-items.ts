@@ -10,6 +10,7 @@ import { merge } from './merging.ts'
 import { isQuantity } from './quantity.ts'
 import type { Entry } from './quick-entry/line.ts'
 import { contentOf, type Item, listRows, type OpenList } from './rows.ts'
+import { findUidHolders } from './uids.ts'
 
 export type NewItem = Pick<ItemContent, 'type' | 'thousandths' | 'unit' | 'shop' | 'note'> &
   Partial<Pick<ItemContent, 'uid'>> & {
@@ -120,7 +121,7 @@ export function addingRules({ changes, remembered }: Store) {
       present.map(one => ({ ...one, asked: settled[one.index] as ItemContent }))
     const outcome = await changes.decide<NotAdded | AllAgain>(db, asked, list, async (tx, list) => {
       if (new Set(uids).size < uids.length) throw new CalledOff({ status: 'uidTwice' })
-      if ((await listRows.holdersOf(tx, list, uids)).size > 0) throw new CalledOff({ status: 'uidTaken' })
+      if ((await findUidHolders(tx, list, uids)).size > 0) throw new CalledOff({ status: 'uidTaken' })
       const replaced = [...(await listRows.some(tx, list, insteadOf)).values()]
       const gone = await listRows.removeAll(tx, list, replaced)
       const present: PresentItem[] = []

@@ -10,6 +10,7 @@ import { type ListInfo, listInfo } from './items.ts'
 import { checkRoomForLists, MAX_WITH_DELETED, type NoRoomForLists } from './list-limits.ts'
 import type { CountedList } from './list-queries.ts'
 import { firstBefore, listContentOf, listRows, type OpenList } from './rows.ts'
+import { withUniqueUids } from './uids.ts'
 
 export type Lists = ReturnType<typeof listRules>
 
@@ -192,7 +193,7 @@ export function listRules({ lists, changes, history, members }: Store) {
         // A removed list cannot be changed, so its latest change is its removal.
         const { value: drop } = await history.back(tx, list.id, { after: 0, before: version, maxRows: 1 }).next()
         if (drop?.detail.list?.after.removedAt !== removedAt) throw new CalledOff({ status: 'noList' })
-        const back = await listRows.withUniqueUids(tx, list, reversed(drop.detail.items))
+        const back = await withUniqueUids(tx, list, reversed(drop.detail.items))
         await listRows.putBack(tx, list, back)
         await listRows.setList(tx, list, { removedAt: null })
         return write(list, {

@@ -6,6 +6,7 @@ import { isFirst, isList, type ListRef, mayWrite } from './access.ts'
 import { type ItemChange, type ItemContent, isTouched, type ListContent } from './change-detail.ts'
 import { type ItemRef, isId, isUid } from './ids.ts'
 import { quantityIn, wholeOf } from './quantity.ts'
+import { withUniqueUids } from './uids.ts'
 
 /** An item as it is read from a list. */
 export interface Item extends ItemContent {
@@ -189,35 +190,6 @@ export const listRows = {
     return found
   },
 
-  /** Maps those of these uids that are in use on the list to the ids of their items. A uid is unique within its list only. */
-  async holdersOf(tx: Db, list: OpenList, uids: readonly string[]): Promise<Map<string, number>> {
-    const holders = new Map<string, number>()
-    for (const part of chunks(uids)) {
-      const isNamed = and(isOn(list), inArray(items.uid, padded(part)))
-      const found = await tx.forUpdate(tx.select({ id: items.id, uid: items.uid }).from(items).where(isNamed))
-      for (const { id, uid } of found) holders.set(uid as string, id)
-    }
-    return holders
-  },
-
-  /** Returns these changes without the uids that would be on the list twice afterwards. Such an item goes by its id. */
-  async withUniqueUids(tx: Db, list: OpenList, wanted: readonly ItemChange[]): Promise<ItemChange[]> {
-    const holders = await listRows.holdersOf(
-      tx,
-      list,
-      wanted.flatMap(({ after }) => after?.uid ?? [])
-    )
-    const releasing = new Set(wanted.filter(({ after }) => after === null || 'uid' in after).map(({ id }) => id))
-    const taken = new Set([...holders].filter(([, id]) => !releasing.has(id)).map(([uid]) => uid))
-    return wanted.map(change => {
-      const uid = change.after?.uid
-      if (!uid) return change
-      if (taken.has(uid)) return { ...change, after: { ...change.after, uid: null } }
-      taken.add(uid)
-      return change
-    })
-  },
-
   /**
    * Returns the new ids, rising in the order given. It finds them by the list's version, so call it before this change writes
    * other items.
@@ -300,7 +272,7 @@ export const listRows = {
     uidOf: (item: Item) => string | null = ({ uid }) => uid
   ): Promise<ItemChange[]> {
     const wanted = moved.map(item => ({ id: item.id, before: null, after: { ...contentOf(item), uid: uidOf(item) } }))
-    const arrived = await listRows.withUniqueUids(tx, to, wanted)
+    const arrived = await withUniqueUids(tx, to, wanted)
     const place = { ...placeOf(to), version: to.version }
     const idsByUid = new Map<string | null | undefined, number[]>()
     for (const [index, { id, after }] of arrived.entries()) {

@@ -3,6 +3,7 @@ import { CalledOff } from '../store/failures.ts'
 import type { ItemChange, ItemContent } from './change-detail.ts'
 import { handOnPictures, picturesOf } from './pictures/quota.ts'
 import { contentOf, type Item, listRows, type OpenList } from './rows.ts'
+import { withUniqueUids } from './uids.ts'
 
 /** What an undo does to the items of open lists. Each function returns the entries that record it. */
 
@@ -33,11 +34,13 @@ export async function applyChanges(
   const found = await listRows.some(
     tx,
     list,
-    wanted.flatMap(({ id, before }) => (before ? id : []))
+    wanted.flatMap(({ id, before }) => (before || isElsewhere(id) ? id : []))
   )
-  const changes = (await listRows.withUniqueUids(tx, list, wanted)).map(change => {
-    if (change.before === null) return change
+  const changes = (await withUniqueUids(tx, list, wanted)).map(change => {
     const item = found.get(change.id)
+    // An item that was moved away may have been moved back since.
+    if (change.before === null && item) throw overtaken()
+    if (change.before === null) return change
     if (!item || !isStill(item, change.before)) throw overtaken()
     return 'uid' in change.before ? { ...change, before: { ...change.before, uid: item.uid } } : change
   })

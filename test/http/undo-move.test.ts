@@ -53,6 +53,13 @@ forEachEngine('the undo of a move to a list that the user cannot write on', engi
     for (const one of [list, his]) assert.deepEqual(namesOf(await items(ana.program, one)), ['milk'])
   })
 
+  test('is refused if the items were moved back meanwhile', async t => {
+    const { ana, rui, list, his, version } = await moveAway(t)
+    versionIn(await rui.program.post(`/lists/${his}/move`, { items: ['milk'], to: list }))
+    assertProblem(await undo(ana, list, version), 409, 'overtaken')
+    assert.deepEqual(namesOf(await items(ana.program, list)), ['milk'])
+  })
+
   test('works after the other list was deleted, for the person who moved the items', async t => {
     const { rui, list, his, version } = await moveAway(t)
     versionIn(await rui.program.delete(`/lists/${his}`, anyVersion))

@@ -193,7 +193,7 @@ forEachEngine(
       }
       const reply = await sendPhoto(client, id, await photo())
       assert.equal(reply.status, 409)
-      assert.match(reply.text, /já tem 500 fotografias/)
+      assert.match(reply.text, /até 500 fotografias/)
     })
   },
   ['sqlite']

@@ -5,6 +5,7 @@ import { GUEST } from '../../src/lists/access.ts'
 import { memberChange } from '../../src/lists/change-detail.ts'
 import { historyLimit } from '../../src/lists/history-limit.ts'
 import { listRows, type OpenList } from '../../src/lists/rows.ts'
+import { findUidHolders } from '../../src/lists/uids.ts'
 import { openDialect, type Store, storeOn } from '../../src/open-store.ts'
 import { overdue } from '../../src/pruning.ts'
 import type { Run } from '../../src/store/db.ts'
@@ -332,8 +333,7 @@ async function askAll(store: Store): Promise<string[]> {
     await rows.some(tx, list, [item.id])
     await rows.count(tx, list)
     await rows.find(tx, list, [item.id, 'u1'])
-    await rows.holdersOf(tx, list, ['u1'])
-    await rows.withUniqueUids(tx, list, [{ id: item.id, before: null, after: { uid: 'u1' } }])
+    await findUidHolders(tx, list, ['u1'])
     await rows.add(tx, list, [content()])
     await rows.add(tx, list, [content(), content()])
     await rows.putBack(tx, list, [{ id: item.id, after: content() }])
@@ -431,7 +431,9 @@ async function scannedBySqlite(dialect: Dialect, sql: string, values: unknown[])
 }
 
 async function scannedByMariadb(database: TestDatabase, sql: string, values: unknown[]): Promise<string[]> {
-  const [row] = await database.query(`explain format=json ${sql}`, values)
+  // MariaDB does not escape the quotes of a value in its JSON.
+  const plain = values.map(value => (typeof value === 'string' ? value.replaceAll('"', '') : value))
+  const [row] = await database.query(`explain format=json ${sql}`, plain)
   return nodesOf(JSON.parse(String(Object.values(row ?? {})[0])))
     .filter(({ access_type }) => access_type === 'ALL' || access_type === 'index')
     .map(({ table_name }) => String(table_name))
