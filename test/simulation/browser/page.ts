@@ -111,6 +111,7 @@ export class Page {
     Object.assign(realm.globals, {
       importScript: (path: string) => this.importScript(path),
       addEventListener: window.addEventListener.bind(window),
+      removeEventListener: window.removeEventListener.bind(window),
       scrollBy() {},
       location: Object.assign(url, { assign: go, replace: go, reload: () => go(url.href) }),
       history: {
