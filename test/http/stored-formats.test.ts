@@ -1,0 +1,172 @@
+// Idempotency keys, digests and `changes.detail` are stored, and servers of two releases share them during an upgrade. If one of
+// these values changes, a retry is applied twice or rejected, or old history is misread. Add to the expected values; never edit them.
+
+import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
+import { describe, test } from 'node:test'
+import { createLink, type Person, siteWithPeople } from '../helper/people.ts'
+import type { Reply } from '../helper/requests.ts'
+
+/** For each request, a line for each row that it wrote to `changes`: kind, key, digest and detail. */
+type StoredRows = Record<string, string[]>
+
+const PIXEL = Buffer.from(
+  'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mP8z8BQDwAEhQGAhKmMIQAAAABJRU5ErkJggg==',
+  'base64'
+)
+
+const readExpected = (name: string) =>
+  JSON.parse(readFileSync(new URL(`stored-formats/${name}.json`, import.meta.url), 'utf8')) as StoredRows
+
+/** Replaces the values that differ between runs: times, and the hash of a re-encoded picture. */
+const maskDetail = (detail: unknown) =>
+  String(detail)
+    .replace(/\b\d{13}\b/g, 'TIME')
+    .replace(/("pictures":")[^"]+/g, '$1HASH')
+
+const toSeenFields = (fields: Record<string, string>) =>
+  Object.fromEntries(Object.entries(fields).map(([name, value]) => [`seen_${name}`, value]))
+
+/** Starts a site of its own, so that ids are the same in every run, and records what each request stores. */
+function createRecorder() {
+  const { site, person } = siteWithPeople('sqlite')
+  const stored: StoredRows = {}
+  const known = new Set<string>()
+
+  const record = async (name: string, request: Promise<Reply>, randomColumn?: 'change_key' | 'digest') => {
+    const response = await request
+    assert.ok(
+      response.status < 400 || response.status === 409,
+      `${name}: ${response.status} ${response.text.slice(0, 500)}`
+    )
+    const rows = await site.database.query('select * from changes order by list_id, version')
+    const added = rows.filter(row => !known.has(`${row.list_id} ${row.version}`))
+    assert.notEqual(added.length, 0, `${name} stored no change`)
+    for (const row of added) known.add(`${row.list_id} ${row.version}`)
+    stored[name] = added
+      .map(row => (randomColumn ? { ...row, [randomColumn]: 'RANDOM' } : row))
+      .map(row => [row.kind, row.change_key, row.digest, maskDetail(row.detail)].join(' '))
+    return response
+  }
+  return { person, stored, record }
+}
+
+describe('the changes that the API stores', () => {
+  const { person, stored, record } = createRecorder()
+
+  test('have the keys, digests and details of earlier releases', async t => {
+    const [owner, member] = [await person(t), await person(t)]
+    const headers = (name: string, ifMatch?: string) => ({
+      'idempotency-key': name.replaceAll(' ', '-'),
+      'if-match': ifMatch
+    })
+    const send = async (name: string, route: string, body?: object, ifMatch?: string, { program }: Person = owner) => {
+      const [method = '', path = ''] = route.split(' ')
+      const response = await record(name, program.call(method, path, { body, headers: headers(name, ifMatch) }))
+      return response.json() as { id: string; version: number }
+    }
+    const milk = { id: 'milk', name: 'Leite', quantity: 1.5, unit: 'l', shop: 'Lidl', note: 'magro' }
+
+    await send('add', 'POST /lists/first/items', milk)
+    const list = `/lists/${(await send('create list', 'POST /lists', { name: 'Festa' })).id}`
+    const to = list.replace('/lists/', '')
+    await send('add with merge', 'POST /lists/first/add', {
+      items: [milk, { name: 'Pão' }, { name: 'Ovos' }].map((item, n) => ({ ...item, id: `item-${n}` })),
+      merge: true
+    })
+    await send('adjust', 'POST /lists/first/items/milk/adjust', { by: 2 })
+    const edit = { done: true, note: 'gordo', shop: 'Aldi', unit: 'kg', quantity: 2, name: 'Natas' }
+    const edited = await send('edit', 'PATCH /lists/first/items/milk', edit, '*')
+    await send('clear', 'POST /lists/first/clear', { items: [{ id: 'milk', version: edited.version }] })
+    const undone = await send('undo', `POST /lists/first/changes/${edited.version + 1}/undo`)
+    await send('redo', `POST /lists/first/changes/${undone.version}/undo`)
+    await send('undo since', 'POST /lists/first/undo', { since: 2 })
+    await send('move', 'POST /lists/first/move', { items: ['milk'], to })
+    await send('copy', 'POST /lists/first/copy', { items: ['item-2'], to, merge: true })
+    await send('fill', `POST ${list}/fill`, { from: 'first' })
+    await send('remove', 'DELETE /lists/first/items/item-2', undefined, '"2", "9"')
+
+    const pictures = `${list}/items/milk/pictures`
+    const upload = { raw: PIXEL, headers: { ...headers('add picture'), 'content-type': 'image/png' } }
+    const picture = (await record('add picture', owner.program.post(pictures, undefined, upload))).json()
+    const removal = owner.program.delete(`${pictures}/${(picture as { id: string }).id}`, {
+      headers: headers('remove picture')
+    })
+    await record('remove picture', removal, 'digest')
+
+    await send('rename list', `PATCH ${list}`, { name: 'Jantar' }, '*')
+    await send('mark as template', `PATCH ${list}`, { isTemplate: true }, '*')
+    await send('archive list', `PATCH ${list}`, { isPutAway: true }, '*')
+    await send('unarchive list', `PATCH ${list}`, { isPutAway: false }, '*')
+    const joining = member.program.post(`/invitations/${await createLink(owner, to)}/accept`, undefined, {
+      headers: headers('join')
+    })
+    await record('join', joining, 'digest')
+    await send('remove member', `DELETE ${list}/members/${member.id}`)
+    await send('delete list', `DELETE ${list}`, undefined, '*')
+    await send('restore list', `POST ${list}/restore`)
+    const raw = 'name,quantity,unit,shop,note,done\nArroz,2,kg,Lidl,agulha,yes\n'
+    const file = { raw, headers: { ...headers('import'), 'content-type': 'text/csv' } }
+    await record('import', owner.program.post('/import?name=Despensa', undefined, file))
+
+    assert.deepEqual(stored, readExpected('api'))
+  })
+})
+
+describe('the changes that forms store', () => {
+  const { person, stored, record } = createRecorder()
+
+  test('have the keys, digests and details of earlier releases', async t => {
+    const [owner, member] = [await person(t), await person(t)]
+    const submit = async (name: string, path: string, form: Record<string, string> = {}, { client } = owner) => {
+      await client.get('/listas/')
+      return record(name, client.post(path, { operation: name.replaceAll(' ', '-'), ...form }))
+    }
+
+    await submit('add with the legacy form', '/carrinho/', { product_type: 'Batatas', quantity: '3', local: 'Feira' })
+    const fields = { product_type: 'Leite', quantity: '1,5', unit: 'l', local: 'Lidl', note: 'magro' }
+    await submit('add with fields', '/carrinho/', { ...fields, merge: '1' })
+    await submit('add with quick entry', '/carrinho/', { entry: '2 kg arroz @Lidl\nLeite @Lidl\nsal\novos' })
+    await submit('tick', '/carrinho/marcar', { done: '1' })
+    await submit('tick on a page', '/carrinho/marcar', { done: '3', boxes: '1', was: '1:4' })
+    await submit('undo ticks', '/carrinho/historico/5/anular', { from: '4' })
+    await submit('adjust', '/carrinho/quantidade', { step: '1:1000', boxes: '1' })
+    const edit = { product_type: 'Natas', quantity: '2', unit: 'kg', local: 'Aldi', note: 'gordo' }
+    await submit('edit', '/carrinho/artigo/2', { ...edit, ...toSeenFields(fields) })
+    await submit('edit with a conflict', '/carrinho/artigo/2', {
+      ...edit,
+      ...toSeenFields({ ...edit, note: 'magro' }),
+      local: 'Feira',
+      note: 'meio-gordo'
+    })
+    await submit('remove', '/carrinho/apagar', { id: '4', boxes: '1' })
+    await record('remove with the legacy form', owner.client.post('/apagar_artigo', { id: '5' }), 'change_key')
+    await submit('undo', '/carrinho/anular', { version: '11' })
+    await submit('undo from the history', '/carrinho/historico/10/anular')
+    await submit('undo since', '/carrinho/historico/5/repor')
+    await submit('clear', '/carrinho/limpar', { was: '3:14', boxes: '1', done: '3' })
+    await submit('add a duplicate', '/carrinho/', { entry: 'sal\nmel' })
+
+    const created = await submit('create list', '/listas/', { name: 'Festa' })
+    const list = (created.headers.location ?? '').replace(/\/$/, '')
+    const to = list.replace('/listas/', '')
+    await submit('copy', '/carrinho/mover', { id: '1', to, do: 'copiar' })
+    await submit('move', '/carrinho/mover', { id: '2', to, do: 'mover' })
+    await submit('fill', '/listas/encher', { from: 'first', to })
+    await submit('rename list', `${list}/nome`, { name: 'Jantar' })
+    await submit('mark as template', `${list}/modelo`, { template: '1' })
+    await submit('archive list', `${list}/guardar`)
+    await submit('unarchive list', `${list}/repor`)
+    await submit('delete list', `${list}/apagar-lista`)
+    await submit('restore list', `${list}/recuperar`)
+
+    const invitation = `/convite/${await createLink(owner, to)}`
+    await member.client.get(invitation)
+    await record('join', member.client.post(invitation, { operation: 'join' }), 'digest')
+    await submit('set role', `${list}/partilhar/papel`, { id: String(member.id), role: 'reader' })
+    await submit('hand over', `${list}/partilhar/papel`, { id: String(member.id), role: 'owner' })
+    await submit('leave', `${list}/partilhar/sair`)
+
+    assert.deepEqual(stored, readExpected('forms'))
+  })
+})
