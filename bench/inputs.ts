@@ -1,6 +1,6 @@
 /** `npm run bench -- inputs`: the CPU time of worst-case input, relative to ordinary work in the same run. */
 import { hash } from 'node:crypto'
-import { readLists } from '../src/lists/formats/read.ts'
+import { readLists } from '../src/lists/import-export/parsers/parse.ts'
 import { longValueCalls } from '../test/helper/long-field-values.ts'
 import { forEachLongestInput } from '../test/helper/longest-inputs.ts'
 import { figure, report } from './figures.ts'

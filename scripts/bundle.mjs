@@ -41,7 +41,13 @@ const LEFT_APART = ['argon2', '@photostructure/sqlite', 'sharp', 'pg-native', 'c
  * it needs it, which may be after a build beside it; the others are asked for by tests and the lab.
  */
 const NAMED = [
-  ...['cli', 'files/worker', 'files/picture', 'lists/formats/workbook', 'lists/formats/read-thread'],
+  ...[
+    'cli',
+    'files/worker',
+    'files/picture',
+    'lists/import-export/parsers/workbook',
+    'lists/import-export/parsers/read-thread'
+  ],
   ...['server', 'open-store', 'config/config', 'store/events']
 ]
 

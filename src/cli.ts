@@ -3,10 +3,10 @@ import { createInterface } from 'node:readline'
 import { text } from 'node:stream/consumers'
 import { Command } from 'commander'
 import { readConfig, readLocalAddress } from './config/config.ts'
-import { ConfigError, Refusal } from './errors.ts'
+import { ConfigError, Refusal } from './shared/errors.ts'
 
 // Each command loads what it needs: containers run `healthcheck` every few seconds.
-const commands = () => import('./commands.ts')
+const commands = () => import('./commands/admin.ts')
 
 // A closed pipe (`| head`) or a full disk must not interrupt a command, least of all a migration. Without these listeners Node would
 // exit with a stack trace. Lost output is reported, unless the reader closed the pipe.
@@ -91,7 +91,7 @@ program
   .description('exit 0 or 1 by asking the local server; for container health checks')
   .option('--ready', 'asks whether it is ready, not only alive')
   .action(async (options: { ready?: boolean }) => {
-    const { checkHealth } = await import('./healthcheck.ts')
+    const { checkHealth } = await import('./commands/healthcheck.ts')
     await checkHealth(`${readLocalAddress()}/health/${options.ready ? 'ready' : 'live'}`)
   })
 

@@ -1,11 +1,11 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { finishDeletions } from './accounts/clearing.ts'
-import { FAILURE_WINDOW_MS } from './accounts/login-throttle.ts'
+import { finishDeletions } from './accounts/data/purge.ts'
+import { FAILURE_WINDOW_MS } from './accounts/login/throttle.ts'
 import type { Files } from './files/files.ts'
-import { USAGE_WINDOW_MS } from './lists/history-limit.ts'
+import { USAGE_WINDOW_MS } from './lists/changes/history-limit.ts'
 import { sweep } from './lists/pictures/sweep.ts'
 import type { Store } from './open-store.ts'
-import { deleteOverdue, type Prunable } from './store/overdue.ts'
+import { deleteOverdue, type Prunable } from './store/delete-expired.ts'
 
 const EVERY_MS = 10 * 60_000
 const BATCH = 200

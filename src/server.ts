@@ -3,21 +3,21 @@ import { isIPv6 } from 'node:net'
 import type { FastifyBaseLogger, FastifyInstance } from 'fastify'
 import pino, { type DestinationStream } from 'pino'
 import { buildApp } from './app.ts'
+import { startDatabaseMonitor } from './cluster/database-monitor.ts'
+import { startPeers } from './cluster/peers.ts'
+import { Lifecycle } from './cluster/server-state.ts'
 import type { Config } from './config/config.ts'
 import { embeddedSecret } from './config/session-secret.ts'
-import { ConfigError } from './errors.ts'
-import { startDatabaseMonitor } from './features/cluster/database-monitor.ts'
-import { startPeers } from './features/cluster/peers.ts'
 import { openFiles } from './files/files.ts'
-import { logBackgroundFailure } from './http/background-log.ts'
-import { createMetrics } from './http/metrics.ts'
-import { logStore } from './http/store-log.ts'
-import { Lifecycle } from './lifecycle.ts'
+import { logBackgroundFailure } from './http/logging/background-log.ts'
+import { logStore } from './http/logging/database-log.ts'
+import { createMetrics } from './http/logging/metrics.ts'
 import { watchFolder } from './lists/pictures/folder-watch.ts'
 import { openStore, type Store } from './open-store.ts'
 import { startPruning } from './pruning.ts'
+import { ConfigError } from './shared/errors.ts'
 import type { StoreEvents } from './store/events.ts'
-import { migrate } from './store/migrate.ts'
+import { migrate } from './store/migrations/migrate.ts'
 
 /** Requests in flight get this long after the listener closed. Then the process ends whatever they do. */
 const FINISH_MS = 30_000
@@ -181,7 +181,7 @@ async function startMail(
   { store, lifecycle, log }: { store: Store; lifecycle: Lifecycle; log: FastifyBaseLogger }
 ) {
   if (!mail) return undefined
-  const { startMailing } = await import('./mail/sending.ts')
+  const { startMailing } = await import('./mail/queue-worker.ts')
   return startMailing({ store, lifecycle, mail, log: (level, about, message) => log[level](about, message) })
 }
 

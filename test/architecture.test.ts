@@ -50,12 +50,12 @@ const rooms: [name: string, holds: RegExp][] = [
 const isShared = (path: string) =>
   /^(config|i18n)\/|^((features|lists)\/[\w-]+|mail)\/texts\.\w+\.ts$/.test(path) ||
   [
-    'heartbeats.ts',
+    'heartbeat-intervals.ts',
     'errors.ts',
     'field-error.ts',
-    'fields.ts',
+    'form-schema.ts',
     'keys.ts',
-    'login-key.ts',
+    'normalize-email.ts',
     'release.ts',
     'text.ts'
   ].includes(path)
@@ -174,7 +174,9 @@ describe('the house', () => {
   test('finds the list of a request at one door', () => {
     assert.deepEqual(
       offenders(file =>
-        file.path !== 'http/list-door.ts' && /\bparams(?: as \{[^}]*|\.)\blist\b/.test(file.text) ? ['params.list'] : []
+        file.path !== 'http/auth/list-access.ts' && /\bparams(?: as \{[^}]*|\.)\blist\b/.test(file.text)
+          ? ['params.list']
+          : []
       ),
       []
     )
@@ -249,9 +251,9 @@ describe('the browser’s side', () => {
   const both = [
     'text.ts',
     'field-error.ts',
-    'login-key.ts',
+    'normalize-email.ts',
     'i18n/times.ts',
-    'accounts/email-doubt.ts',
+    'accounts/email-typos.ts',
     ...['quantity', 'as-text', 'shop-field'].map(it => `lists/${it}.ts`),
     ...readdirSync(join(src, 'lists/quick-entry')).map(it => `lists/quick-entry/${it}`)
   ]

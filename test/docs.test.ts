@@ -90,11 +90,7 @@ describe('what is written down', () => {
     const text = read('docs/operating.md')
     const section = text.slice(text.indexOf('## Metrics'), text.indexOf('## The log'))
     const told = matches(section, /(?<=^\| .*)`([a-z_]+[a-z])`(?=.* \| )/gm)
-    const source = ['metrics', 'request-durations']
-      .map(name => join(root, `src/http/${name}.ts`))
-      .filter(existsSync)
-      .map(file => readFileSync(file, 'utf8'))
-      .join('\n')
+    const source = read('src/http/logging/metrics.ts')
     assert.deepEqual([...told].sort(), [...matches(source, /'carrinho_([a-z_]+)'/g)].sort())
   })
 })

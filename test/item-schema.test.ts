@@ -3,10 +3,10 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, test } from 'node:test'
 import Type from 'typebox'
-import { type Described, formOf, line, lines, whole } from '../src/fields.ts'
 import { translator } from '../src/i18n/index.ts'
-import { digest } from '../src/keys.ts'
-import { entryForm, itemForm, itemSchema } from '../src/lists/item-schema.ts'
+import { entryForm, itemForm, itemSchema } from '../src/lists/items/schema.ts'
+import { digest } from '../src/shared/crypto.ts'
+import { type Described, formOf, line, lines, whole } from '../src/shared/form-schema.ts'
 import { items } from '../src/store/tables.ts'
 import { root } from './helper.ts'
 
@@ -105,7 +105,12 @@ describe('the schema of an item', () => {
   })
 
   test('is the only place that names the fields of its form, beside the page that shows them', () => {
-    for (const file of ['http/error-pages.ts', 'http/forms.ts', 'http/members.ts', 'features/items/pages.ts']) {
+    for (const file of [
+      'http/response/error-handler.ts',
+      'http/request/body-parser.ts',
+      'http/auth/require-login.ts',
+      'features/items/pages/list.ts'
+    ]) {
       const text = readFileSync(join(root, 'src', file), 'utf8')
       for (const { name } of Object.values(itemForm.fields)) {
         if (name !== 'quantity') assert.ok(!text.includes(`'${name}'`), `${file}: ${name}`)

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { newSecret } from '../src/keys.ts'
+import { newSecret } from '../src/shared/crypto.ts'
 
 test('each of the 128 bits of a secret is random', () => {
   const keys = Array.from({ length: 100 }, () => BigInt(`0x${Buffer.from(newSecret(), 'base64url').toString('hex')}`))

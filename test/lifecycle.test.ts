@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { Lifecycle } from '../src/lifecycle.ts'
+import { Lifecycle } from '../src/cluster/server-state.ts'
 
 const schema = { found: 1, known: 1, problem: undefined, uncontracted: [] }
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { localPath } from '../src/http/local-path.ts'
+import { localPath } from '../src/http/request/local-path.ts'
 import { cases } from './helper/fast.ts'
 import { fc } from './helper/fast-check.ts'
 

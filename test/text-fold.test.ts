@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { fold } from '../src/text.ts'
+import { fold } from '../src/shared/text.ts'
 import { cases } from './helper/fast.ts'
 import { fc } from './helper/fast-check.ts'
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { randomBytes } from 'node:crypto'
 import { describe, test } from 'node:test'
-import { isWholeToken, SECRET_BYTES, tokenFrom } from '../src/accounts/tokens/rules.ts'
+import { isWholeToken, SECRET_BYTES, tokenFrom } from '../src/accounts/tokens/service.ts'
 import { cases } from './helper/fast.ts'
 import { fc } from './helper/fast-check.ts'
 

@@ -1,5 +1,5 @@
 import { and, count, desc, eq, isNull, notLike, type SQL } from 'drizzle-orm'
-import { emailKey } from '../login-key.ts'
+import { emailKey } from '../shared/normalize-email.ts'
 import type { Db } from '../store/db.ts'
 import { accounts, LEAVING } from '../store/tables.ts'
 

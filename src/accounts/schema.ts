@@ -1,9 +1,9 @@
 import Type, { type Static } from 'typebox'
-import { type Field, fail } from '../field-error.ts'
-import { type Checked, formOf, gather, line, ownText, type RawForm, secret, typed } from '../fields.ts'
-import { cleanEmail, emailKey, fitsKey, MAX_EMAIL } from '../login-key.ts'
-import { hasControl, isFarLonger, isLonger, isVisible, lengthOf } from '../text.ts'
-import { type Owner, weaknessOf } from './password-choice.ts'
+import { type Field, fail } from '../shared/field-error.ts'
+import { type Checked, formOf, gather, line, ownText, type RawForm, secret, typed } from '../shared/form-schema.ts'
+import { cleanEmail, emailKey, fitsKey, MAX_EMAIL } from '../shared/normalize-email.ts'
+import { hasControl, isFarLonger, isLonger, isVisible, lengthOf } from '../shared/text.ts'
+import { type Owner, weaknessOf } from './passwords/policy.ts'
 
 const MIN_PASSWORD = 8
 const MAX_PASSWORD = 256

@@ -1,6 +1,6 @@
 import { availableParallelism, hostname } from 'node:os'
 import { isAbsolute, join, resolve } from 'node:path'
-import { ConfigError } from '../errors.ts'
+import { ConfigError } from '../shared/errors.ts'
 import { type Database, readDatabase } from './database-url.ts'
 import { type Env, EnvReader, isAddress, isHost, quote, quoteUrl } from './env-reader.ts'
 import { type Mail, readMail } from './mail.ts'

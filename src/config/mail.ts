@@ -1,4 +1,4 @@
-import { hasControl } from '../text.ts'
+import { hasControl } from '../shared/text.ts'
 import { type EnvReader, quote } from './env-reader.ts'
 
 export interface Mail {

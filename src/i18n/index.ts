@@ -1,4 +1,4 @@
-import { isolated } from '../text.ts'
+import { isolated } from '../shared/text.ts'
 import type { Catalogue, Message, MessageKey, Params, Said } from './catalogue.ts'
 import { en } from './en.ts'
 import { es } from './es.ts'

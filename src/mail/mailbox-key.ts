@@ -1,5 +1,5 @@
 import { domainToUnicode } from 'node:url'
-import { emailKey } from '../login-key.ts'
+import { emailKey } from '../shared/normalize-email.ts'
 
 /** Comments, quotes and angle brackets, which mail servers ignore in an address. */
 const DECORATION = /\([^()]*\)|["<>\\]/g

@@ -1,7 +1,7 @@
 import { isIPv4 } from 'node:net'
 import { createTransport } from 'nodemailer'
 import type { Mail } from '../config/mail.ts'
-import type { Letter } from './letters.ts'
+import type { Letter } from './templates.ts'
 
 /** Longest that a mail server may be silent. */
 const SILENT_MS = 20_000

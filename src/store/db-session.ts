@@ -1,10 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { databaseReadOnly, databaseUnavailable, storageFull } from '../errors.ts'
+import { databaseReadOnly, databaseUnavailable, storageFull } from '../shared/errors.ts'
 import type { Answer } from './connection.ts'
 import { Db, Transaction } from './db.ts'
 import type { Dialect, UniqueKey } from './dialect.ts'
+import { failureName } from './errors.ts'
 import type { StoreEvents } from './events.ts'
-import { failureName } from './failures.ts'
 import type { QueryContext } from './query-context.ts'
 
 export type { Db } from './db.ts'

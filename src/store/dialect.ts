@@ -1,7 +1,7 @@
 import type { Survey } from './adoption/survey.ts'
 import type { Answer, NodeInfo } from './connection.ts'
 import type { Run, SqlFlavor } from './db.ts'
-import type { Verdict } from './failures.ts'
+import type { Verdict } from './errors.ts'
 import type { PoolGauges } from './pool/types.ts'
 import type { QueryContext } from './query-context.ts'
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { clientNetwork } from '../../src/http/client-network.ts'
+import { clientNetwork } from '../../src/http/request/client-network.ts'
 import { fc } from '../helper/fast-check.ts'
 
 test('an IPv4 address is counted as it is, in whatever clothes it comes', () => {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { doubtOf } from '../../src/accounts/email-doubt.ts'
+import { doubtOf } from '../../src/accounts/email-typos.ts'
 
 test('an email that was mistyped is asked about with what was probably meant', () => {
   for (const [written, meant] of [

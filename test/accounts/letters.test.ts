@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { languages } from '../../src/i18n/index.ts'
-import { writeLetter } from '../../src/mail/letters.ts'
+import { writeLetter } from '../../src/mail/templates.ts'
 import type { MailKind } from '../../src/store/tables.ts'
 
 const SITE = 'https://lista.example'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { subjects, waitAfter } from '../../src/accounts/login-throttle.ts'
+import { subjects, waitAfter } from '../../src/accounts/login/throttle.ts'
 import { fc } from '../helper/fast-check.ts'
 
 const { allowance: account } = subjects.account('ana@example.org')

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { takeTurns, takeTurnsPerKey } from '../../src/accounts/turns.ts'
+import { takeTurns, takeTurnsPerKey } from '../../src/accounts/passwords/fair-queue.ts'
 
 /** Work that runs until it is told to end. */
 function piece(log: string[], name: string) {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { Refusal } from '../../src/errors.ts'
-import { inspect, migrate } from '../../src/store/migrate.ts'
+import { Refusal } from '../../src/shared/errors.ts'
+import { inspect, migrate } from '../../src/store/migrations/migrate.ts'
 import { cli, forEachEngine } from '../helper.ts'
 import { guideRows, make, migrated, mysqlTables, open, pgTables } from './guide-tables.ts'
 

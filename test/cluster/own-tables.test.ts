@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { Dialect, Migrator } from '../../src/store/dialect.ts'
-import { migrate } from '../../src/store/migrate.ts'
-import { knownMigrations, type Migration } from '../../src/store/migration-files.ts'
+import { knownMigrations, type Migration } from '../../src/store/migrations/files.ts'
+import { migrate } from '../../src/store/migrations/migrate.ts'
 import { forEachEngine, freshDatabase } from '../helper.ts'
 import { open } from './guide-tables.ts'
 

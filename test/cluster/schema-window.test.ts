@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { join } from 'node:path'
 import { before, test } from 'node:test'
-import { release } from '../../src/release.ts'
+import { release } from '../../src/shared/release.ts'
 import {
   cli,
   eventually,

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { readConfig } from '../../src/config/config.ts'
-import { ConfigError } from '../../src/errors.ts'
+import { ConfigError } from '../../src/shared/errors.ts'
 import type { Env } from '../helper.ts'
 
 export const secret = 'a-secret-of-many-letters'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { decodeFile } from '../../src/lists/formats/decode.ts'
-import { MAX_FILE } from '../../src/lists/formats/lists-in-file.ts'
+import { decodeFile } from '../../src/lists/import-export/parsers/decode.ts'
+import { MAX_FILE } from '../../src/lists/import-export/types.ts'
 
 const text = 'Artigo;Preço\r\nPão;1 €\r\nAçúcar “fino”;2 €'
 const swapped = (bytes: Buffer) => Buffer.from(bytes).swap16()

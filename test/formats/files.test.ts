@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, test } from 'node:test'
-import { decodeFile } from '../../src/lists/formats/decode.ts'
+import { decodeFile } from '../../src/lists/import-export/parsers/decode.ts'
 import { root } from '../helper.ts'
 import { read, shown, told } from './reading.ts'
 

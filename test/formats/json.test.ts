@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { readLists } from '../../src/lists/formats/read.ts'
+import { readLists } from '../../src/lists/import-export/parsers/parse.ts'
 import { read, shown, told } from './reading.ts'
 
 const readJson = (json: unknown) => read(JSON.stringify(json, null, 2))

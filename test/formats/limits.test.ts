@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { MAX_FILE, MAX_LINES } from '../../src/lists/formats/lists-in-file.ts'
-import { readLists } from '../../src/lists/formats/read.ts'
-import { tableIn } from '../../src/lists/formats/table.ts'
-import { MAX_ITEMS } from '../../src/lists/item-schema.ts'
-import { listForm } from '../../src/lists/list-schema.ts'
+import { readLists } from '../../src/lists/import-export/parsers/parse.ts'
+import { tableIn } from '../../src/lists/import-export/parsers/table.ts'
+import { MAX_FILE, MAX_LINES } from '../../src/lists/import-export/types.ts'
+import { MAX_ITEMS } from '../../src/lists/items/schema.ts'
+import { listForm } from '../../src/lists/schema.ts'
 import { read, told } from './reading.ts'
 
 const refusal = (text: string) => {

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { setImmediate } from 'node:timers/promises'
-import { readLists } from '../../src/lists/formats/read.ts'
-import { MAX_QUEUED, queueRead } from '../../src/lists/formats/read-queue.ts'
+import { readLists } from '../../src/lists/import-export/parsers/parse.ts'
+import { MAX_QUEUED, queueRead } from '../../src/lists/import-export/parsers/queue.ts'
 
 const long = `Artigo;Quantidade\n${'arroz;1.500\n'.repeat(6000)}`
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
-import type { ReadFile, ReadOptions, Remark } from '../../src/lists/formats/lists-in-file.ts'
-import { readLists } from '../../src/lists/formats/read.ts'
+import { readLists } from '../../src/lists/import-export/parsers/parse.ts'
+import type { ReadFile, ReadOptions, Remark } from '../../src/lists/import-export/types.ts'
 
 export function read(text: string, options?: ReadOptions): ReadFile {
   const file = readLists(text, options)

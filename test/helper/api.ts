@@ -144,7 +144,7 @@ export async function tokenFor(
     import('../../src/config/config.ts'),
     import('../../src/open-store.ts'),
     import('../../src/store/events.ts'),
-    import('../../src/accounts/tokens/rules.ts')
+    import('../../src/accounts/tokens/service.ts')
   ])
   const store = await openStore(readDatabaseConfig(database.env), noEvents)
   try {

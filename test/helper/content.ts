@@ -1,4 +1,4 @@
-import type { ItemContent } from '../../src/lists/change-detail.ts'
+import type { ItemContent } from '../../src/lists/changes/diff.ts'
 
 /** An item's content, plain where nothing is said of it. */
 export const content = (some: Partial<ItemContent> = {}): ItemContent => ({

@@ -107,7 +107,7 @@ export async function migrate(env: Env): Promise<void> {
     import('../../src/config/config.ts'),
     import('../../src/store/events.ts'),
     import('../../src/open-store.ts'),
-    import('../../src/store/migrate.ts')
+    import('../../src/store/migrations/migrate.ts')
   ])
   const dialect = await openDialect(readDatabaseConfig(env), noEvents)
   try {

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { type ListAccess, ownList } from '../../src/lists/access.ts'
-import { historyRules } from '../../src/lists/history.ts'
-import { cartRules, type NewItem } from '../../src/lists/items.ts'
-import { listRules } from '../../src/lists/lists.ts'
+import { historyRules } from '../../src/lists/history/service.ts'
+import { cartRules, type NewItem } from '../../src/lists/items/service.ts'
+import { listRules } from '../../src/lists/service.ts'
 import type { Engine } from './engines.ts'
 import { type TwoStores, twoStores } from './two-stores.ts'
 

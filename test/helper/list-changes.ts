@@ -1,6 +1,6 @@
-import type { ItemContent } from '../../src/lists/change-detail.ts'
-import type { Asked } from '../../src/lists/changes.ts'
-import { listRows } from '../../src/lists/rows.ts'
+import type { Asked } from '../../src/lists/changes/change-log.ts'
+import type { ItemContent } from '../../src/lists/changes/diff.ts'
+import { listRows } from '../../src/lists/changes/list-writer.ts'
 import type { Store } from '../../src/open-store.ts'
 import type { DbSession } from '../../src/store/db-session.ts'
 

@@ -1,7 +1,7 @@
 import { identityFrom, loginForm, signupForm } from '../../src/accounts/schema.ts'
-import type { AnyForm, RawForm } from '../../src/fields.ts'
-import { entryForm, itemForm } from '../../src/lists/item-schema.ts'
+import { entryForm, itemForm } from '../../src/lists/items/schema.ts'
 import { readEntries } from '../../src/lists/quick-entry/entries.ts'
+import type { AnyForm, RawForm } from '../../src/shared/form-schema.ts'
 
 const BYTES = 60_000
 /** What patterns and normalizing take long for, as much of it as a request may have. */

@@ -23,7 +23,7 @@ export function twoStores(engine: Engine): TwoStores {
       import('../../src/config/config.ts'),
       import('../../src/open-store.ts'),
       import('../../src/store/events.ts'),
-      import('../../src/store/migrate.ts')
+      import('../../src/store/migrations/migrate.ts')
     ])
     const database = await freshDatabase(scope, engine)
     const config = readConfig({ ...database.env, SESSION_SECRET: sessionSecret })

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { Validator } from '@seriousme/openapi-schema-validator'
-import { digest } from '../../src/keys.ts'
+import { digest } from '../../src/shared/crypto.ts'
 import { serveHere } from '../helper/in-process.ts'
 import {
   assertProblem,

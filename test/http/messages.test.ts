@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { readForms } from '../../lab/workload/forms.ts'
-import { createSigner, keysFor } from '../../src/http/cookies.ts'
-import type { Flash } from '../../src/http/respond.ts'
+import { createSigner, keysFor } from '../../src/http/request/cookies.ts'
+import type { Flash } from '../../src/http/response/respond.ts'
 import { findTags, sharedSite, signedIn } from '../helper.ts'
 
 const SESSION_SECRET = 'a long random text of these tests'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, type TestContext, test } from 'node:test'
-import { sessionCookies } from '../../src/http/cookies.ts'
+import { sessionCookies } from '../../src/http/request/cookies.ts'
 import {
   addPhoto,
   Client,

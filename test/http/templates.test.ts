@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { readdirSync } from 'node:fs'
 import { test } from 'node:test'
 import nunjucks from 'nunjucks'
-import { SPELLING, VIEWS } from '../../src/http/views.ts'
+import { SPELLING, VIEWS } from '../../src/http/response/views.ts'
 
 test('a template has every variable of a loop that nunjucks gives it', () => {
   const template =

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { test } from 'node:test'
-import { tokenRules } from '../../src/accounts/tokens/rules.ts'
+import { tokenRules } from '../../src/accounts/tokens/service.ts'
 import { readConfig } from '../../src/config/config.ts'
 import { translator } from '../../src/i18n/index.ts'
-import { digest } from '../../src/keys.ts'
 import { openStore } from '../../src/open-store.ts'
+import { digest } from '../../src/shared/crypto.ts'
 import { noEvents } from '../../src/store/events.ts'
 import {
   Client,

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import type { ItemContent } from '../../src/lists/change-detail.ts'
-import { merge } from '../../src/lists/merging.ts'
-import { formatAmount, unitFor, unitKey } from '../../src/lists/quantity.ts'
+import type { ItemContent } from '../../src/lists/changes/diff.ts'
+import { merge } from '../../src/lists/items/merge.ts'
+import { formatAmount, unitFor, unitKey } from '../../src/lists/items/quantity.ts'
 import { readEntries } from '../../src/lists/quick-entry/entries.ts'
 
 const item = (type: string, more: Partial<ItemContent> = {}): ItemContent => ({

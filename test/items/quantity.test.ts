@@ -10,7 +10,7 @@ import {
   readUnit,
   thousandthsOf,
   wholeOf
-} from '../../src/lists/quantity.ts'
+} from '../../src/lists/items/quantity.ts'
 import { cases } from '../helper/fast.ts'
 import { fc } from '../helper/fast-check.ts'
 

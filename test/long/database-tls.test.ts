@@ -6,8 +6,8 @@ import { before, test } from 'node:test'
 import { promisify } from 'node:util'
 import { readDatabaseConfig } from '../../src/config/config.ts'
 import { openDialect } from '../../src/open-store.ts'
+import { rootError } from '../../src/store/errors.ts'
 import { noEvents } from '../../src/store/events.ts'
-import { rootError } from '../../src/store/failures.ts'
 import { type Engine, forEachEngine, type Scope, startOwnServer, suiteScope, tempFolder } from '../helper.ts'
 
 const run = promisify(execFile)

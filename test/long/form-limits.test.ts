@@ -13,11 +13,11 @@ import {
   signupForm
 } from '../../src/accounts/schema.ts'
 import { tokenForm } from '../../src/accounts/tokens/schema.ts'
-import type { AnyForm, FormField } from '../../src/fields.ts'
-import { searchForm } from '../../src/http/search-form.ts'
-import { VIEWS } from '../../src/http/views.ts'
-import { entryForm, itemForm, quickForm } from '../../src/lists/item-schema.ts'
-import { listForm } from '../../src/lists/list-schema.ts'
+import { searchForm } from '../../src/http/request/search-form.ts'
+import { VIEWS } from '../../src/http/response/views.ts'
+import { entryForm, itemForm, quickForm } from '../../src/lists/items/schema.ts'
+import { listForm } from '../../src/lists/schema.ts'
+import type { AnyForm, FormField } from '../../src/shared/form-schema.ts'
 import { siteWithMail } from '../helper/mailbox.ts'
 import { rows } from '../helper/rows.ts'
 import {

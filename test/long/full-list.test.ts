@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { ListAccess } from '../../src/lists/access.ts'
-import { MAX_ITEMS } from '../../src/lists/items.ts'
+import { MAX_ITEMS } from '../../src/lists/items/service.ts'
 import { family, thing, versionOf } from '../helper/families.ts'
 import { forEachEngine } from '../helper.ts'
 

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { searchRules } from '../../src/features/search/rules.ts'
-import { shopRules } from '../../src/lists/shops/rules.ts'
-import { deleteOverdue } from '../../src/store/overdue.ts'
+import { searchRules } from '../../src/lists/search/service.ts'
+import { shopRules } from '../../src/lists/shops/service.ts'
+import { deleteOverdue } from '../../src/store/delete-expired.ts'
 import { family } from '../helper/families.ts'
 import { forEachEngine } from '../helper.ts'
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { searchRules } from '../../src/features/search/rules.ts'
+import { searchRules } from '../../src/lists/search/service.ts'
 import { ofAccount } from '../../src/store/tables.ts'
 import { family, thing, versionOf } from '../helper/families.ts'
 import { forEachEngine } from '../helper.ts'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { readDetail } from '../../src/lists/change-detail.ts'
-import type { Outcome } from '../../src/lists/changes.ts'
+import type { Outcome } from '../../src/lists/changes/change-log.ts'
+import { readDetail } from '../../src/lists/changes/diff.ts'
 import { addItem, cases, content, forEachEngine, removeItem, twoStores } from '../helper.ts'
 
 const ROUNDS = cases(30)

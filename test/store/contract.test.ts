@@ -3,12 +3,12 @@ import { randomUUID } from 'node:crypto'
 import { before, describe, test } from 'node:test'
 import { noPasswordOf } from '../../src/accounts/queries.ts'
 import { readConfig } from '../../src/config/config.ts'
-import { listRows, type OpenList } from '../../src/lists/rows.ts'
+import { listRows, type OpenList } from '../../src/lists/changes/list-writer.ts'
 import { openStore, type Store } from '../../src/open-store.ts'
 import { overdue, prune } from '../../src/pruning.ts'
 import type { Db, DbSession } from '../../src/store/db-session.ts'
 import { noEvents } from '../../src/store/events.ts'
-import { migrate } from '../../src/store/migrate.ts'
+import { migrate } from '../../src/store/migrations/migrate.ts'
 import {
   addItem,
   content,

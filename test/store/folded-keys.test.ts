@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { foldName } from '../../src/lists/known-names.ts'
-import { shopRules } from '../../src/lists/shops/rules.ts'
-import { migrate } from '../../src/store/migrate.ts'
-import { fold } from '../../src/text.ts'
+import { foldName } from '../../src/lists/items/known-names.ts'
+import { shopRules } from '../../src/lists/shops/service.ts'
+import { fold } from '../../src/shared/text.ts'
+import { migrate } from '../../src/store/migrations/migrate.ts'
 import { forEachEngine, twoStores } from '../helper.ts'
 
 /** As a release folded them that took these signs for others. */

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { ListAccess, MemberRole } from '../../src/lists/access.ts'
-import type { ListChange } from '../../src/lists/changes.ts'
-import { cartRules } from '../../src/lists/items.ts'
-import { sharingRules } from '../../src/lists/sharing.ts'
+import type { ListChange } from '../../src/lists/changes/change-log.ts'
+import { cartRules } from '../../src/lists/items/service.ts'
+import { sharingRules } from '../../src/lists/sharing/service.ts'
 import { family, thing } from '../helper/families.ts'
 import { forEachEngine, sessionSecret } from '../helper.ts'
 

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import type { FileItem, FileList } from '../../src/lists/formats/lists-in-file.ts'
-import { importRules } from '../../src/lists/importing.ts'
-import { MAX_LISTS } from '../../src/lists/list-limits.ts'
+import { importRules } from '../../src/lists/import-export/service.ts'
+import type { FileItem, FileList } from '../../src/lists/import-export/types.ts'
+import { MAX_LISTS } from '../../src/lists/limits.ts'
 import { family } from '../helper/families.ts'
 import { forEachEngine } from '../helper.ts'
 

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { ownList } from '../../src/lists/access.ts'
-import { MAX_LISTS } from '../../src/lists/list-limits.ts'
-import { listRules } from '../../src/lists/lists.ts'
+import { MAX_LISTS } from '../../src/lists/limits.ts'
+import { listRules } from '../../src/lists/service.ts'
 import { family, thing, versionOf } from '../helper/families.ts'
 import { cases, forEachEngine } from '../helper.ts'
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { ListAccess } from '../../src/lists/access.ts'
-import { sharingRules } from '../../src/lists/sharing.ts'
+import { sharingRules } from '../../src/lists/sharing/service.ts'
 import { prune } from '../../src/pruning.ts'
 import { family } from '../helper/families.ts'
 import { forEachEngine, sessionSecret } from '../helper.ts'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { before, test } from 'node:test'
-import { scoreOf } from '../../src/features/suggestions/queries.ts'
-import { type Suggestions, suggestionRules } from '../../src/features/suggestions/rules.ts'
+import { scoreOf } from '../../src/lists/suggestions/queries.ts'
+import { type Suggestions, suggestionRules } from '../../src/lists/suggestions/service.ts'
 import type { Store } from '../../src/open-store.ts'
 import { forEachEngine, twoStores } from '../helper.ts'
 

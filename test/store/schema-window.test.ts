@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { isAtLeast } from '../../src/release.ts'
-import { knownMigrations, readMigration } from '../../src/store/migration-files.ts'
-import { judgeSchema } from '../../src/store/schema-window.ts'
+import { isAtLeast } from '../../src/shared/release.ts'
+import { judgeSchema } from '../../src/store/migrations/compatibility.ts'
+import { knownMigrations, readMigration } from '../../src/store/migrations/files.ts'
 
 const step = (version: number, text = '') => readMigration(`000${version}-step.sql`, text)
 

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { type ListAccess, ownList } from '../../src/lists/access.ts'
-import { handOverRules } from '../../src/lists/hand-over.ts'
-import { sharingRules } from '../../src/lists/sharing.ts'
+import { handOverRules } from '../../src/lists/sharing/hand-over.ts'
+import { sharingRules } from '../../src/lists/sharing/service.ts'
 import { family, thing, versionOf } from '../helper/families.ts'
 import { forEachEngine, sessionSecret } from '../helper.ts'
 

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { before, test } from 'node:test'
 import { ownList } from '../../src/lists/access.ts'
-import { type Carts, cartRules } from '../../src/lists/items.ts'
+import { type Carts, cartRules } from '../../src/lists/items/service.ts'
 import { groupByShop, unordered } from '../../src/lists/shops/groups.ts'
-import { MAX_SHOPS, type Shops, shopRules } from '../../src/lists/shops/rules.ts'
+import { MAX_SHOPS, type Shops, shopRules } from '../../src/lists/shops/service.ts'
 import type { Store } from '../../src/open-store.ts'
 import { forEachEngine, twoStores } from '../helper.ts'
 

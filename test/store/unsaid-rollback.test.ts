@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { ownList } from '../../src/lists/access.ts'
-import { cartRules } from '../../src/lists/items.ts'
+import { cartRules } from '../../src/lists/items/service.ts'
 import { oneStore } from '../helper/one-store.ts'
 import { content, forEachEngine, freshDatabase, tcpProxy } from '../helper.ts'
 

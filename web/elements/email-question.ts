@@ -1,4 +1,4 @@
-import { doubtOf, type EmailDoubt } from '../../src/accounts/email-doubt.ts'
+import { doubtOf, type EmailDoubt } from '../../src/accounts/email-typos.ts'
 import { get, make, makeButton } from '../shared/dom.ts'
 import { say } from '../shared/texts.ts'
 

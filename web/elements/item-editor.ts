@@ -1,6 +1,6 @@
-import { asEntry } from '../../src/lists/as-text.ts'
-import { formatQuantity } from '../../src/lists/quantity.ts'
+import { formatQuantity } from '../../src/lists/items/quantity.ts'
 import { readEntries } from '../../src/lists/quick-entry/entries.ts'
+import { asEntry } from '../../src/lists/quick-entry/format.ts'
 import { isComposing } from '../shared/composing.ts'
 import { make, makeButton } from '../shared/dom.ts'
 import { shrink } from '../shared/shrink.ts'

@@ -1,4 +1,4 @@
-import { stepOf } from '../../src/lists/quantity.ts'
+import { stepOf } from '../../src/lists/items/quantity.ts'
 import { isNew } from '../outbox/entry.ts'
 import { get } from '../shared/dom.ts'
 import { amountIn, readAmount, rowOf, typeIn } from './item-rows.ts'

@@ -1,6 +1,6 @@
 // Reads and changes the rows that views/rows.njk renders.
 
-import { amountBeside } from '../../src/lists/quantity.ts'
+import { amountBeside } from '../../src/lists/items/quantity.ts'
 import { parseAmount } from '../outbox/effects.ts'
 import type { RowChange } from '../outbox/entry.ts'
 import { make } from '../shared/dom.ts'

@@ -1,4 +1,4 @@
-import { MAX_QUANTITY, ONE } from '../../src/lists/quantity.ts'
+import { MAX_QUANTITY, ONE } from '../../src/lists/items/quantity.ts'
 import { effectsOfUndo } from '../outbox/effects.ts'
 import { type Entry, type EntryContent, newEntry, versionOf } from '../outbox/entry.ts'
 import { hasUnstoredEntries, outbox, store } from '../outbox/page.ts'

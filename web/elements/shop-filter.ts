@@ -1,5 +1,5 @@
-import { splitShops } from '../../src/lists/shop-field.ts'
-import { fold } from '../../src/text.ts'
+import { splitShops } from '../../src/lists/shops/shop-names.ts'
+import { fold } from '../../src/shared/text.ts'
 import { make, parsePage } from '../shared/dom.ts'
 import { say } from '../shared/texts.ts'
 
@@ -9,7 +9,7 @@ function shopsOf(row: Element): string[] {
   return splitShops(label?.nodeType === Node.TEXT_NODE ? (label.textContent ?? '').replace(/ · $/, '') : '')
 }
 
-/** Turns a list's HTML into the view of one shop, as the server would (src/features/items/shown-list.ts). */
+/** Turns a list's HTML into the view of one shop, as the server would (src/features/items/presenters/list-view.ts). */
 export function filterByShop(html: string, shop: string): string {
   const page = parsePage(html)
   const isChosen = (name: string | null | undefined) => fold(name ?? '') === fold(shop)

@@ -1,7 +1,7 @@
 // An entry can refer to an earlier one that has no response yet: `KEY` stands for the version of its change, and `KEY_0` for
 // the id of the first item that it adds.
 
-import { fold } from '../../src/text.ts'
+import { fold } from '../../src/shared/text.ts'
 import { effectsOfUndo } from './effects.ts'
 import { type AddedRow, type Entry, itemsOf, versionOf } from './entry.ts'
 

@@ -1,6 +1,6 @@
 // What entries do to the rows of a list. A page shows the server's list with these effects applied.
 
-import { ONE, thousandthsOf } from '../../src/lists/quantity.ts'
+import { ONE, thousandthsOf } from '../../src/lists/items/quantity.ts'
 import { type AddedRow, type Entry, idOfNew, isPending, itemsOf, type RowChange, versionOf } from './entry.ts'
 
 /** Steps of release 1.0 do not say which quantity they lead to. */

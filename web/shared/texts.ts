@@ -1,5 +1,5 @@
 import type { pt } from '../../src/i18n/pt.ts'
-import { isolated } from '../../src/text.ts'
+import { isolated } from '../../src/shared/text.ts'
 
 export type MessageKey = keyof typeof pt
 

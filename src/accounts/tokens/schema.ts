@@ -1,6 +1,6 @@
 import Type from 'typebox'
-import { type Field, fail } from '../../field-error.ts'
-import { formOf, line, ownText, ownWhole, secret } from '../../fields.ts'
+import { type Field, fail } from '../../shared/field-error.ts'
+import { formOf, line, ownText, ownWhole, secret } from '../../shared/form-schema.ts'
 import { checkGivenPassword } from '../schema.ts'
 
 export const scopes = ['read', 'write'] as const

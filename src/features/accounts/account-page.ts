@@ -1,6 +1,5 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
-import type { Accounts } from '../../accounts/accounts.ts'
-import type { EmailDoubt } from '../../accounts/email-doubt.ts'
+import type { EmailDoubt } from '../../accounts/email-typos.ts'
 import {
   checkIdentityChange,
   checkPasswordChange,
@@ -8,17 +7,18 @@ import {
   identityForm,
   passwordForm
 } from '../../accounts/schema.ts'
-import type { Tokens } from '../../accounts/tokens/rules.ts'
-import { type RawForm, typed } from '../../fields.ts'
-import { answered, askAbout, questionOf } from '../../http/email-question.ts'
-import { fieldsOf } from '../../http/forms.ts'
-import { rememberBrowser, visitorOf } from '../../http/known-browser.ts'
-import { getAccount } from '../../http/members.ts'
-import { askToWait, refusePassword } from '../../http/refused-attempts.ts'
-import { nothingWrong, respond, type Wrong } from '../../http/respond.ts'
-import { logSecurity } from '../../http/security-log.ts'
-import { sessionHere, signIn } from '../../http/session.ts'
+import type { Accounts } from '../../accounts/service.ts'
+import type { Tokens } from '../../accounts/tokens/service.ts'
+import { rememberBrowser, visitorOf } from '../../http/auth/device-cookie.ts'
+import { askToWait, refusePassword } from '../../http/auth/failed-attempts.ts'
+import { getAccount } from '../../http/auth/require-login.ts'
+import { sessionHere, signIn } from '../../http/auth/session.ts'
+import { logSecurity } from '../../http/logging/security-log.ts'
+import { fieldsOf } from '../../http/request/body-parser.ts'
+import { answered, askAbout, questionOf } from '../../http/response/email-confirmation.ts'
+import { nothingWrong, respond, type Wrong } from '../../http/response/respond.ts'
 import type { Store } from '../../open-store.ts'
+import { type RawForm, typed } from '../../shared/form-schema.ts'
 
 const ACCOUNT = '/conta'
 /** The query parameter that names the open section. */

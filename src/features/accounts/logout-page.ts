@@ -1,5 +1,5 @@
 import type { FastifyInstance } from 'fastify'
-import { logOut } from '../../http/log-out.ts'
+import { logOut } from '../../http/auth/logout.ts'
 
 export function logoutPage(app: FastifyInstance): void {
   app.get('/logout', async (request, reply) => {

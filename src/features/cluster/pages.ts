@@ -1,8 +1,8 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
+import { watchSlowNodes } from '../../cluster/slow-nodes.ts'
 import type { Config } from '../../config/config.ts'
-import { respond } from '../../http/respond.ts'
+import { respond } from '../../http/response/respond.ts'
 import { askNode, type IdentityOptions } from './server-page.ts'
-import { watchSlowNodes } from './slow-nodes.ts'
 
 /** `/cluster`, for demonstrations: who answers, by which way, and whether anything that was acknowledged is missing. */
 export function clusterPage(

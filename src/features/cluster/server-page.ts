@@ -1,7 +1,7 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
-import { languageOf } from '../../http/language.ts'
+import type { Lifecycle } from '../../cluster/server-state.ts'
+import { languageOf } from '../../http/request/language.ts'
 import { formatDate, formatDuration, formatTime } from '../../i18n/index.ts'
-import type { Lifecycle } from '../../lifecycle.ts'
 import type { Store } from '../../open-store.ts'
 
 /** A node that does not answer in this time is shown as absent. */

@@ -1,6 +1,6 @@
 import Type from 'typebox'
-import { ref } from '../../http/api/answers.ts'
-import { listParams } from '../../http/api/items.ts'
+import { listParams } from '../../http/api/resources/item.ts'
+import { ref } from '../../http/api/response-schemas.ts'
 
 const MOST = 100
 

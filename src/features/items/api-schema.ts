@@ -1,5 +1,4 @@
 import Type, { type Static } from 'typebox'
-import { ref } from '../../http/api/answers.ts'
 import {
   adjustmentSchema,
   EXAMPLE,
@@ -9,7 +8,8 @@ import {
   itemJsonSchema,
   type NewItemBody,
   newItemSchema
-} from '../../http/api/items.ts'
+} from '../../http/api/resources/item.ts'
+import { ref } from '../../http/api/response-schemas.ts'
 
 const MERGE =
   'Whether what is on the list already, by name, unit and shop (or without one), becomes more instead, and to buy again if it was ticked off.'

@@ -1,6 +1,18 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import Type, { type Static } from 'typebox'
-import { answers, answersUnlessKnown, OF_WRITES, ref } from '../../http/api/answers.ts'
+import { invalid, Problem } from '../../http/api/problem.ts'
+import {
+  etagOf,
+  ifMatchHeaders,
+  keyOf,
+  mustMatchHeaders,
+  noQuery,
+  readHeaders,
+  replayed,
+  seenBy,
+  sendVersion,
+  writeHeaders
+} from '../../http/api/request.ts'
 import {
   type AdjustmentBody,
   asChange,
@@ -17,26 +29,14 @@ import {
   newItemIn,
   notThere,
   toThousandths
-} from '../../http/api/items.ts'
-import { invalid, Problem } from '../../http/api/problem.ts'
-import {
-  etagOf,
-  ifMatchHeaders,
-  keyOf,
-  mustMatchHeaders,
-  noQuery,
-  readHeaders,
-  replayed,
-  seenBy,
-  sendVersion,
-  writeHeaders
-} from '../../http/api/request.ts'
-import { refusal } from '../../http/refusals.ts'
-import type { History } from '../../lists/history.ts'
+} from '../../http/api/resources/item.ts'
+import { answers, answersUnlessKnown, OF_WRITES, ref } from '../../http/api/response-schemas.ts'
+import { refusal } from '../../http/response/error-map.ts'
+import type { History } from '../../lists/history/service.ts'
 import { MAX_ID } from '../../lists/ids.ts'
-import type { Carts, Done, Item, NotEdited, Refused } from '../../lists/items.ts'
-import { MAX_QUANTITY } from '../../lists/quantity.ts'
-import { additionsAsJson } from './api-many.ts'
+import { MAX_QUANTITY } from '../../lists/items/quantity.ts'
+import type { Carts, Done, Item, NotEdited, Refused } from '../../lists/items/service.ts'
+import { additionsAsJson } from './api-bulk.ts'
 import { type ItemToAddBody, itemSchemas } from './api-schema.ts'
 
 const MOST = 1000

@@ -1,6 +1,6 @@
 import Type from 'typebox'
-import { ref } from '../../http/api/answers.ts'
-import { MAX_NAME } from '../../lists/list-schema.ts'
+import { ref } from '../../http/api/response-schemas.ts'
+import { MAX_NAME } from '../../lists/schema.ts'
 
 const IS_TEMPLATE = 'Whether it is kept to fill other lists with.'
 

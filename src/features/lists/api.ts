@@ -1,10 +1,7 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { Static } from 'typebox'
-import type { FieldError } from '../../field-error.ts'
-import { answers, answersUnlessKnown, OF_WRITES, ref } from '../../http/api/answers.ts'
 import { getCaller } from '../../http/api/bearer.ts'
-import { asChange, listParams } from '../../http/api/items.ts'
-import { describeList, listAsJson, momentOf } from '../../http/api/lists.ts'
+import { API } from '../../http/api/plugin.ts'
 import { invalid, Problem } from '../../http/api/problem.ts'
 import {
   etagOf,
@@ -17,11 +14,14 @@ import {
   sendVersion,
   writeHeaders
 } from '../../http/api/request.ts'
-import { API } from '../../http/api/scope.ts'
-import { type Reason, refusal } from '../../http/refusals.ts'
-import type { Done } from '../../lists/items.ts'
-import { listForm } from '../../lists/list-schema.ts'
-import type { CountedListInfo, Lists } from '../../lists/lists.ts'
+import { asChange, listParams } from '../../http/api/resources/item.ts'
+import { describeList, listAsJson, momentOf } from '../../http/api/resources/list.ts'
+import { answers, answersUnlessKnown, OF_WRITES, ref } from '../../http/api/response-schemas.ts'
+import { type Reason, refusal } from '../../http/response/error-map.ts'
+import type { Done } from '../../lists/items/service.ts'
+import { listForm } from '../../lists/schema.ts'
+import type { CountedListInfo, Lists } from '../../lists/service.ts'
+import type { FieldError } from '../../shared/field-error.ts'
 import { type listChangesSchema, listSchemas, type newListSchema } from './api-schema.ts'
 
 function checkName(given: string): string {

@@ -1,12 +1,12 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
-import { notFound } from '../../errors.ts'
-import { languageOf } from '../../http/language.ts'
-import { nameOfList } from '../../http/list-door.ts'
-import { respond } from '../../http/respond.ts'
-import { listAsText } from '../../lists/as-text.ts'
-import type { Carts } from '../../lists/items.ts'
-import { amountBeside } from '../../lists/quantity.ts'
+import { nameOfList } from '../../http/auth/list-access.ts'
+import { languageOf } from '../../http/request/language.ts'
+import { respond } from '../../http/response/respond.ts'
+import { amountBeside } from '../../lists/items/quantity.ts'
+import type { Carts } from '../../lists/items/service.ts'
+import { listAsText } from '../../lists/quick-entry/format.ts'
 import { groupByShop } from '../../lists/shops/groups.ts'
+import { notFound } from '../../shared/errors.ts'
 
 /** A list on paper, and as text to send to somebody. What is in the basket is in neither. */
 export function printPage(pages: FastifyInstance, { carts }: { carts: Carts }): void {

@@ -1,10 +1,10 @@
 import type { OutgoingHttpHeaders, ServerResponse } from 'node:http'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
-import type { Tokens } from '../../accounts/tokens/rules.ts'
+import type { Tokens } from '../../accounts/tokens/service.ts'
+import type { Lifecycle } from '../../cluster/server-state.ts'
 import { recogniseBearer } from '../../http/api/bearer.ts'
-import { wantsJson } from '../../http/language.ts'
-import type { Lifecycle } from '../../lifecycle.ts'
-import type { ListVersion, ListWatcher } from '../../lists/watching.ts'
+import { wantsJson } from '../../http/request/language.ts'
+import type { ListVersion, ListWatcher } from '../../lists/watcher.ts'
 
 /** So often an event says that the stream is alive: a page gives it up after 8 s of silence (web/shared/list-news.ts), balancers after 20 s. */
 const SIGN_MS = 3000

@@ -1,23 +1,20 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
-import type { Account } from '../../accounts/recognition.ts'
+import type { Account } from '../../accounts/login/device-token.ts'
 import { confirmationForm, identityFrom } from '../../accounts/schema.ts'
-import { type RawForm, typed } from '../../fields.ts'
-import { fieldsOf } from '../../http/forms.ts'
-import { rememberBrowser, visitorOf } from '../../http/known-browser.ts'
-import { languageOf } from '../../http/language.ts'
-import { linkScope } from '../../http/link-scope.ts'
-import { afterLogin } from '../../http/list-door.ts'
-import { safeNext } from '../../http/members.ts'
-import { askToWait } from '../../http/refused-attempts.ts'
-import { nothingWrong, respond, type Wrong } from '../../http/respond.ts'
-import { logSecurity } from '../../http/security-log.ts'
-import { signIn } from '../../http/session.ts'
-import { hasSharedChoice } from '../../http/shared-computer.ts'
+import { rememberBrowser, visitorOf } from '../../http/auth/device-cookie.ts'
+import { askToWait } from '../../http/auth/failed-attempts.ts'
+import { afterLogin } from '../../http/auth/list-access.ts'
+import { linkScope } from '../../http/auth/public-links.ts'
+import { safeNext } from '../../http/auth/require-login.ts'
+import { signIn } from '../../http/auth/session.ts'
+import { hasSharedChoice } from '../../http/auth/shared-computer.ts'
+import { logSecurity } from '../../http/logging/security-log.ts'
+import { fieldsOf } from '../../http/request/body-parser.ts'
+import { languageOf } from '../../http/request/language.ts'
+import { nothingWrong, respond, type Wrong } from '../../http/response/respond.ts'
 import { formatDuration } from '../../i18n/index.ts'
-import { isLonger, MAX_TEXT } from '../../text.ts'
-import type { LoginOptions } from './kept.ts'
-import type { Person } from './provider.ts'
-import { EMAIL_PAGE, finishSignup, registerEmailRoutes, rejectClosedSignup, type SignupDeps } from './signup.ts'
+import { type RawForm, typed } from '../../shared/form-schema.ts'
+import { isLonger, MAX_TEXT } from '../../shared/text.ts'
 import {
   ACCOUNT_PAGE,
   CALLBACK,
@@ -27,7 +24,10 @@ import {
   tell,
   tellFailure,
   UNCONFIRMED
-} from './visit.ts'
+} from './flow.ts'
+import type { LoginOptions } from './flow-cookie.ts'
+import type { Person } from './provider.ts'
+import { EMAIL_PAGE, finishSignup, registerEmailRoutes, rejectClosedSignup, type SignupDeps } from './signup.ts'
 
 const JOIN = '/login/openid/join'
 

@@ -1,11 +1,7 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import Type, { type Static } from 'typebox'
-import type { FieldError } from '../../field-error.ts'
 import { FilesError } from '../../files/errors.ts'
 import type { NotTaken } from '../../files/jobs.ts'
-import { answers, answersUnlessKnown, CONTENT_RANGE, OF_WRITES, ref } from '../../http/api/answers.ts'
-import { asChange, ITEM, itemAsJson, itemIdOf, itemOf, itemParams, LOCATION, notThere } from '../../http/api/items.ts'
-import { pictureAsJson, pictureSchemas, picturesAsJson } from '../../http/api/picture-schema.ts'
 import { Problem, type ProblemCode } from '../../http/api/problem.ts'
 import {
   etagOf,
@@ -17,15 +13,28 @@ import {
   seenBy,
   sendVersion
 } from '../../http/api/request.ts'
-import { isKnown } from '../../http/etags.ts'
-import { paramsOf, refusal, refusals } from '../../http/refusals.ts'
-import { sendJpeg, sendKnown, tagOf } from '../../http/send-file.ts'
-import { rawUploads, type Upload, type UploadRoom } from '../../http/uploads.ts'
-import type { History } from '../../lists/history.ts'
-import type { Carts, Item } from '../../lists/items.ts'
+import {
+  asChange,
+  ITEM,
+  itemAsJson,
+  itemIdOf,
+  itemOf,
+  itemParams,
+  LOCATION,
+  notThere
+} from '../../http/api/resources/item.ts'
+import { pictureAsJson, pictureSchemas, picturesAsJson } from '../../http/api/resources/picture.ts'
+import { answers, answersUnlessKnown, CONTENT_RANGE, OF_WRITES, ref } from '../../http/api/response-schemas.ts'
+import { rawUploads, type Upload, type UploadRoom } from '../../http/request/uploads.ts'
+import { paramsOf, refusal, refusals } from '../../http/response/error-map.ts'
+import { isKnown } from '../../http/response/etags.ts'
+import { sendJpeg, sendKnown, tagOf } from '../../http/response/send-picture.ts'
+import type { History } from '../../lists/history/service.ts'
+import type { Carts, Item } from '../../lists/items/service.ts'
 import { MAX_OF_ACCOUNT, MAX_OF_ITEM, MAX_SENT_MB } from '../../lists/pictures/hashes.ts'
 import { failureOf } from '../../lists/pictures/problems.ts'
-import type { Pictures } from '../../lists/pictures/rules.ts'
+import type { Pictures } from '../../lists/pictures/service.ts'
+import type { FieldError } from '../../shared/field-error.ts'
 
 const PICTURES = `${ITEM}/pictures`
 const PICTURE = `${PICTURES}/:picture`

@@ -1,12 +1,12 @@
 import type { FastifyInstance } from 'fastify'
-import type { RawForm } from '../../fields.ts'
-import { languageOf } from '../../http/language.ts'
-import { baseOf, nameOfList } from '../../http/list-door.ts'
-import { getAccount } from '../../http/members.ts'
-import { respond } from '../../http/respond.ts'
-import { queryOf, searchForm } from '../../http/search-form.ts'
-import { amountBeside, ONE } from '../../lists/quantity.ts'
-import type { Search } from './rules.ts'
+import { baseOf, nameOfList } from '../../http/auth/list-access.ts'
+import { getAccount } from '../../http/auth/require-login.ts'
+import { languageOf } from '../../http/request/language.ts'
+import { queryOf, searchForm } from '../../http/request/search-form.ts'
+import { respond } from '../../http/response/respond.ts'
+import { amountBeside, ONE } from '../../lists/items/quantity.ts'
+import type { Search } from '../../lists/search/service.ts'
+import type { RawForm } from '../../shared/form-schema.ts'
 
 /** What is on any of an account's lists. */
 export function searchPage(app: FastifyInstance, { search }: { search: Search }): void {

@@ -1,7 +1,7 @@
 import Type from 'typebox'
-import { formOf } from '../../fields.ts'
 import type { MemberRole } from '../../lists/access.ts'
-import { GUEST_DAYS } from '../../lists/invitations.ts'
+import { GUEST_DAYS } from '../../lists/sharing/invitations.ts'
+import { formOf } from '../../shared/form-schema.ts'
 
 /** What the page offers, in days; the first is what it suggests. */
 export const TERMS = [7, 1, 30] as const

@@ -1,8 +1,8 @@
-import type { FieldError } from '../../field-error.ts'
 import { invalid, type WrongField } from '../../http/api/problem.ts'
-import { MAX_BODY_BYTES } from '../../http/forms.ts'
+import { MAX_BODY_BYTES } from '../../http/request/body-parser.ts'
 import { MAX_ORDERED } from '../../lists/shops/shop-order.ts'
-import { fold, hasControl, isLonger, isVisible, MAX_TEXT, withoutUnseen } from '../../text.ts'
+import type { FieldError } from '../../shared/field-error.ts'
+import { fold, hasControl, isLonger, isVisible, MAX_TEXT, withoutUnseen } from '../../shared/text.ts'
 
 /** A name as it is kept, or what is wrong with it. */
 export function readName(given: string, isShop: boolean): { value: string; error?: FieldError } {

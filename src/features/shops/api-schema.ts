@@ -1,7 +1,7 @@
 import Type from 'typebox'
-import { ref } from '../../http/api/answers.ts'
+import { ref } from '../../http/api/response-schemas.ts'
 import { MAX_ORDERED } from '../../lists/shops/shop-order.ts'
-import { MAX_TEXT } from '../../text.ts'
+import { MAX_TEXT } from '../../shared/text.ts'
 
 const itemIds = (description: string) => Type.Array(Type.String(), { description })
 

@@ -1,10 +1,10 @@
 import type { FastifyInstance } from 'fastify'
 import Type, { type Static } from 'typebox'
-import { answers, ref } from '../../http/api/answers.ts'
 import { getCaller } from '../../http/api/bearer.ts'
-import { ONE } from '../../lists/quantity.ts'
-import { MAX_TEXT } from '../../text.ts'
-import type { Suggestions } from './rules.ts'
+import { answers, ref } from '../../http/api/response-schemas.ts'
+import { ONE } from '../../lists/items/quantity.ts'
+import type { Suggestions } from '../../lists/suggestions/service.ts'
+import { MAX_TEXT } from '../../shared/text.ts'
 
 const MOST = 50
 

@@ -1,6 +1,6 @@
-import type { Shops } from '../../lists/shops/rules.ts'
+import type { Shops } from '../../lists/shops/service.ts'
+import { isSameName, type Suggestions } from '../../lists/suggestions/service.ts'
 import type { DbSession } from '../../store/db-session.ts'
-import { isSameName, type Suggestions } from './rules.ts'
 
 export interface Forgetful {
   suggestions: Suggestions

@@ -1,8 +1,8 @@
 import type { FastifyInstance } from 'fastify'
 import Type from 'typebox'
 import { scopes } from '../../accounts/tokens/schema.ts'
-import { answers, ref } from '../../http/api/answers.ts'
 import { getCaller } from '../../http/api/bearer.ts'
+import { answers, ref } from '../../http/api/response-schemas.ts'
 
 const accountSchema = Type.Object(
   {

@@ -1,6 +1,6 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
-import type { Caller, Tokens } from '../../accounts/tokens/rules.ts'
-import { logSecurity } from '../security-log.ts'
+import type { Caller, Tokens } from '../../accounts/tokens/service.ts'
+import { logSecurity } from '../logging/security-log.ts'
 import { Problem, type ProblemCode } from './problem.ts'
 
 declare module 'fastify' {

@@ -1,5 +1,5 @@
 import type { FastifyInstance } from 'fastify'
-import { checkBodyHeaders, decodeBytes, parseQuery, refuseCharset } from '../forms.ts'
+import { checkBodyHeaders, decodeBytes, parseQuery, refuseCharset } from '../request/body-parser.ts'
 import { invalid, Problem } from './problem.ts'
 
 /** A route without a body schema takes no body, or `{}`. @throws Problem invalid */

@@ -1,9 +1,9 @@
 import type { FastifyRequest } from 'fastify'
 import Type, { type Static } from 'typebox'
-import { AppError } from '../../errors.ts'
-import type { FieldError } from '../../field-error.ts'
 import { type Language, type MessageKey, negotiateLanguage, type Params, translator } from '../../i18n/index.ts'
-import { toAppError } from '../error-pages.ts'
+import { AppError } from '../../shared/errors.ts'
+import type { FieldError } from '../../shared/field-error.ts'
+import { toAppError } from '../response/error-handler.ts'
 
 /** What can go wrong, and the status that it is answered with. The texts are `problem.<code>` and `problem.<code>.text`. */
 export const problemStatus = {

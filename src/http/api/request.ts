@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import Type from 'typebox'
-import { isKnown, tagsIn } from '../etags.ts'
+import { isKnown, tagsIn } from '../response/etags.ts'
 import { getCaller } from './bearer.ts'
 import { Problem } from './problem.ts'
 

@@ -6,7 +6,7 @@ import type {
   FastifySchemaValidationError,
   FastifyServerOptions
 } from 'fastify'
-import type { FieldError } from '../../field-error.ts'
+import type { FieldError } from '../../shared/field-error.ts'
 import { Problem, type WrongField } from './problem.ts'
 
 // Nothing is made to fit: a wrong type is a mistake, and what is not known is misspelt.

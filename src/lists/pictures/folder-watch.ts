@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { ConfigError } from '../../errors.ts'
+import type { Lifecycle } from '../../cluster/server-state.ts'
 import { FilesError } from '../../files/errors.ts'
 import type { Files } from '../../files/files.ts'
-import type { Lifecycle } from '../../lifecycle.ts'
 import type { Store } from '../../open-store.ts'
+import { ConfigError } from '../../shared/errors.ts'
 import type { DbSession } from '../../store/db-session.ts'
 
 const EVERY_MS = 15_000

@@ -1,6 +1,6 @@
-import { type AppError, picturesAway, picturesOff, storageFull, tooBusy } from '../../errors.ts'
 import type { FilesError, FilesProblem } from '../../files/errors.ts'
 import type { MessageKey } from '../../i18n/index.ts'
+import { type AppError, picturesAway, picturesOff, storageFull, tooBusy } from '../../shared/errors.ts'
 
 const TEXTS = {
   off: 'pictures.off',

@@ -1,6 +1,6 @@
 import type { Db } from '../../store/db.ts'
-import { CalledOff } from '../../store/failures.ts'
-import type { Item } from '../rows.ts'
+import { CalledOff } from '../../store/errors.ts'
+import type { Item } from '../changes/list-writer.ts'
 import { hashesIn, MAX_OF_ACCOUNT } from './hashes.ts'
 import { type NewPicture, pictureStore } from './queries.ts'
 

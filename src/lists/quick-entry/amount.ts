@@ -1,5 +1,5 @@
-import { fold, isVisible } from '../../text.ts'
-import { knownUnit, MAX_QUANTITY, NUMBER, ONE, readUnit, thousandthsInLine, thousandthsOf } from '../quantity.ts'
+import { fold, isVisible } from '../../shared/text.ts'
+import { knownUnit, MAX_QUANTITY, NUMBER, ONE, readUnit, thousandthsInLine, thousandthsOf } from '../items/quantity.ts'
 import {
   andWords,
   containers,

@@ -3,8 +3,8 @@
  * lost its number would be wrong in silence. For web servers and browsers alike, the oldest included.
  */
 
-import { type FieldError, fail } from '../../field-error.ts'
-import { fold, hasControl, isLonger, isVisible, withoutUnseen } from '../../text.ts'
+import { type FieldError, fail } from '../../shared/field-error.ts'
+import { fold, hasControl, isLonger, isVisible, withoutUnseen } from '../../shared/text.ts'
 import { cellsIn, readCells, type Table, tableOf } from './cells.ts'
 import { bare, checkTexts, type Entry, NOT_SEVERAL, type Own, readLine, readSeveral } from './line.ts'
 import { areNumbered, onlyMarks, unmarked } from './marks.ts'

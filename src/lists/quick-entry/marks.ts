@@ -1,4 +1,4 @@
-import { withoutUnseen } from '../../text.ts'
+import { withoutUnseen } from '../../shared/text.ts'
 
 /** What other programs put around an item: bullets, boxes, numbers and strokes before it, ticks after it. */
 

@@ -1,4 +1,4 @@
-import { withoutUnseen } from '../../text.ts'
+import { withoutUnseen } from '../../shared/text.ts'
 
 /** Messages as chat programs copy and export them, with who wrote them and when. */
 

@@ -1,4 +1,4 @@
-import { fold, withoutUnseen } from '../../text.ts'
+import { fold, withoutUnseen } from '../../shared/text.ts'
 import { beginsWithAmount, readAlone, readAmount } from './amount.ts'
 import { divide, type KnownShops } from './shops.ts'
 import { andWords, isQuality, notCounted, numberWords, prepositions, qualitiesAfter } from './words.ts'

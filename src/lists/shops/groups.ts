@@ -1,5 +1,5 @@
-import { fold } from '../../text.ts'
-import { betterSpelled, splitShops } from '../shop-field.ts'
+import { fold } from '../../shared/text.ts'
+import { betterSpelled, splitShops } from './shop-names.ts'
 
 /** In which order an account goes to shops, and through them. */
 export interface Ordering {

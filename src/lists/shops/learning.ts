@@ -1,9 +1,9 @@
 import type { Store } from '../../open-store.ts'
-import { fold } from '../../text.ts'
-import type { ListChange } from '../changes.ts'
-import { splitShops } from '../shop-field.ts'
+import { fold } from '../../shared/text.ts'
+import type { ListChange } from '../changes/change-log.ts'
 import { ALL_SHOPS, writeOrder } from './groups.ts'
 import { namesIn, once, orderWriter, tripsIn } from './order-rows.ts'
+import { splitShops } from './shop-names.ts'
 import { HOLD, nextOrder, tripsOf } from './shop-order.ts'
 
 /** How many shops of an account can have an order. */

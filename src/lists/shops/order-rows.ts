@@ -1,6 +1,6 @@
 import type { Store } from '../../open-store.ts'
+import { fold } from '../../shared/text.ts'
 import type { DbSession } from '../../store/db-session.ts'
-import { fold } from '../../text.ts'
 import { type OrderRequest, readOrder, writeOrder } from './groups.ts'
 import type { ShopOrderRow } from './queries.ts'
 import type { Trip } from './shop-order.ts'

@@ -1,6 +1,6 @@
 import Type from 'typebox'
-import { formOf, type RawForm } from '../../fields.ts'
-import { isLonger, isVisible, MAX_TEXT } from '../../text.ts'
+import { formOf, type RawForm } from '../../shared/form-schema.ts'
+import { isLonger, isVisible, MAX_TEXT } from '../../shared/text.ts'
 
 /** The buttons that move: which name in which shop (none: a shop among shops), and before what, or to the end. */
 export const moveForm = formOf(Type.Object({}), { hidden: ['shop', 'name', 'before', 'end'] })

@@ -1,4 +1,4 @@
-import { emailKey, fitsKey } from '../../login-key.ts'
+import { emailKey, fitsKey } from '../../shared/normalize-email.ts'
 import type { Dialect, RunStatement } from '../dialect.ts'
 
 const PAGE = 5000

@@ -14,7 +14,7 @@ import {
 } from 'node:fs'
 import { dirname } from 'node:path'
 import { DatabaseSync } from '@photostructure/sqlite'
-import { ConfigError, Refusal } from '../../errors.ts'
+import { ConfigError, Refusal } from '../../shared/errors.ts'
 
 const PRIVATE = 0o600
 

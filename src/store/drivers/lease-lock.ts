@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
-import { Refusal } from '../../errors.ts'
+import { Refusal } from '../../shared/errors.ts'
 import type { RunStatement } from '../dialect.ts'
-import type { Verdict } from '../failures.ts'
+import type { Verdict } from '../errors.ts'
 import { type Clock, realClock } from '../pool/clock.ts'
 
 const LEASE_MS = 15_000

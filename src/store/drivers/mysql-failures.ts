@@ -1,5 +1,5 @@
 import type { UniqueKey } from '../dialect.ts'
-import { connectionVerdict, driverCode, driverField, LoginMistake, rootError, type Verdict } from '../failures.ts'
+import { connectionVerdict, driverCode, driverField, LoginMistake, rootError, type Verdict } from '../errors.ts'
 
 /** A lock wait timed out. In a plain SELECT, which takes no locks, it was the wait for causality. */
 const WAIT_TIMED_OUT = 1205

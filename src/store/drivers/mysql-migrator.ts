@@ -1,6 +1,6 @@
 import type { DatabaseLimits } from '../../config/config.ts'
 import type { ServerDatabase } from '../../config/database-url.ts'
-import { Refusal } from '../../errors.ts'
+import { Refusal } from '../../shared/errors.ts'
 import { surveyMysql } from '../adoption/survey-mysql.ts'
 import type { Migrator, RunStatement } from '../dialect.ts'
 import { leaseLock } from './lease-lock.ts'

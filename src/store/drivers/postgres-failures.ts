@@ -1,5 +1,5 @@
 import type { UniqueKey } from '../dialect.ts'
-import { connectionVerdict, driverCode, driverField, LoginMistake, type Verdict } from '../failures.ts'
+import { connectionVerdict, driverCode, driverField, LoginMistake, type Verdict } from '../errors.ts'
 
 // SQLSTATEs: PostgreSQL's appendix A.
 /** What was prepared is no longer there, or no longer fits the tables, as after a migration: not begun, and sound on a new connection. */

@@ -1,5 +1,5 @@
 import coerce from 'semver/functions/coerce.js'
-import { isAtLeast } from '../../release.ts'
+import { isAtLeast } from '../../shared/release.ts'
 import { NoConnection } from '../pool/errors.ts'
 
 /**

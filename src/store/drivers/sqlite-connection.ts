@@ -1,7 +1,7 @@
 import { mkdirSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { DatabaseSync, type StatementSyncInstance } from '@photostructure/sqlite'
-import { ConfigError } from '../../errors.ts'
+import { ConfigError } from '../../shared/errors.ts'
 import type { Answer } from '../connection.ts'
 import type { QueryContext } from '../query-context.ts'
 import { assertWritable, isReadOnly, makePrivate } from './embedded-file.ts'

@@ -1,5 +1,5 @@
 import type { UniqueKey } from '../dialect.ts'
-import { driverCode, driverField, type Verdict } from '../failures.ts'
+import { driverCode, driverField, type Verdict } from '../errors.ts'
 
 /** Result codes by their numbers, as of https://sqlite.org/rescode.html. One that is not here has the name of its family. */
 const NAMES: Record<number, string> = {

@@ -1,7 +1,7 @@
 import { checkServerIdentity } from 'node:tls'
 import { readTlsFiles, type Tls } from '../../config/database-tls.ts'
 import type { ServerDatabase } from '../../config/database-url.ts'
-import { rootError } from '../failures.ts'
+import { rootError } from '../errors.ts'
 import { NoConnection } from '../pool/errors.ts'
 
 /** Options of either driver. The files are read for each connection, as certificates are renewed. @throws NoConnection */

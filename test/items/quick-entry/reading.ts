@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { formatAmount, ONE } from '../../../src/lists/quantity.ts'
+import { formatAmount, ONE } from '../../../src/lists/items/quantity.ts'
 import { readEntries } from '../../../src/lists/quick-entry/entries.ts'
 import type { Entry } from '../../../src/lists/quick-entry/line.ts'
 

@@ -1,0 +1,37 @@
+import { eq } from 'drizzle-orm'
+import type { Db } from '../../store/db.ts'
+import { accounts, openIdLogins } from '../../store/tables.ts'
+import type { Account } from '../login/device-token.ts'
+
+type OpenIdLoginRow = typeof openIdLogins.$inferSelect
+
+/** `openid_logins`: who signs in to which account by OpenID Connect. */
+export const openIdLoginStore = {
+  async findAccount(db: Db, id: string): Promise<Account | undefined> {
+    const [found] = await db
+      .select({ id: accounts.id, name: accounts.name, email: accounts.email })
+      .from(openIdLogins)
+      .innerJoin(accounts, eq(accounts.id, openIdLogins.accountId))
+      .where(eq(openIdLogins.id, id))
+    return found
+  },
+
+  /** Whether there is any for an account. */
+  async isJoined(db: Db, accountId: number): Promise<boolean> {
+    const found = await db
+      .select({ id: openIdLogins.id })
+      .from(openIdLogins)
+      .where(eq(openIdLogins.accountId, accountId))
+      .limit(1)
+    return found.length > 0
+  },
+
+  /** @throws an error with verdict `duplicate` when it signs in to an account already */
+  async add(db: Db, row: OpenIdLoginRow): Promise<void> {
+    await db.insert(openIdLogins).values(row)
+  },
+
+  async removeAll(db: Db, accountId: number): Promise<void> {
+    await db.delete(openIdLogins).where(eq(openIdLogins.accountId, accountId))
+  }
+}

@@ -1,0 +1,29 @@
+import { asc, desc, eq, gte } from 'drizzle-orm'
+import type { Db } from '../store/db.ts'
+import { servers } from '../store/tables.ts'
+
+/** Times are milliseconds since 1970. */
+export type ServerRow = typeof servers.$inferSelect
+
+/** `servers`: who serves on this database. */
+export const serverStore = {
+  /** Updates or inserts a server's row. @throws an error with verdict `duplicate` when an earlier try inserted it */
+  async heartbeat(db: Db, row: ServerRow): Promise<void> {
+    const { id, address, seenAt } = row
+    const { affectedRows } = await db.update(servers).set({ address, seenAt }).where(eq(servers.id, id))
+    if (affectedRows === 0) await db.insert(servers).values(row)
+  },
+
+  /** Those seen since a moment, the latest first, at most 100. */
+  seenSince: async (db: Db, since: number): Promise<ServerRow[]> =>
+    db
+      .select()
+      .from(servers)
+      .where(gte(servers.seenAt, since))
+      .orderBy(desc(servers.seenAt), asc(servers.id))
+      .limit(100),
+
+  async remove(db: Db, id: string): Promise<void> {
+    await db.delete(servers).where(eq(servers.id, id))
+  }
+}

@@ -1,0 +1,74 @@
+import Type from 'typebox'
+import { EXAMPLE } from '../../http/api/resources/item.ts'
+import { ref } from '../../http/api/response-schemas.ts'
+import { MAX_MB } from '../../lists/import-export/types.ts'
+import { fileFormats } from '../../lists/import-export/writers/write.ts'
+import { MAX_ITEMS } from '../../lists/items/service.ts'
+import { MAX_NAME } from '../../lists/schema.ts'
+
+const remark = Type.Object({
+  line: Type.Union([Type.Integer(), Type.Null()], { description: 'Its number; null where it is about all of it.' }),
+  text: Type.String({ description: 'What stands there, shortened.' }),
+  detail: Type.String({ description: 'What is the matter with it, for people.' })
+})
+const remarks = {
+  unread: Type.Array(remark, { description: 'Lines that were left out.' }),
+  doubts: Type.Array(remark, { description: 'Lines that may mean something else.' })
+}
+const { id: _, ...item } = EXAMPLE
+
+const previewSchema = Type.Object(
+  {
+    lists: Type.Array(
+      Type.Object({
+        name: Type.String({ description: 'Empty where the file does not say it.' }),
+        isTemplate: Type.Boolean({ description: 'Whether it is to fill other lists with.' }),
+        items: Type.Array(
+          Type.Object({
+            name: Type.String({ description: 'What to buy.' }),
+            quantity: Type.Number({ description: 'How much.' }),
+            unit: Type.String({ description: 'Empty for pieces.' }),
+            shop: Type.String({ description: 'Where to buy it; may be empty.' }),
+            note: Type.String({ description: 'What else to know of it.' }),
+            done: Type.Boolean({ description: 'Whether it is ticked off.' })
+          }),
+          { description: 'In the order of the file.' }
+        )
+      })
+    ),
+    ...remarks
+  },
+  {
+    $id: 'ListsInFile',
+    description: 'What a file is read as. Nothing was made.',
+    examples: [
+      { lists: [{ name: 'Festa', isTemplate: false, items: [{ ...item, done: false }] }], unread: [], doubts: [] }
+    ]
+  }
+)
+const importedSchema = Type.Object(
+  { lists: Type.Array(ref('List'), { description: 'In the order of the file.' }), ...remarks },
+  { $id: 'ImportedLists', description: 'The lists that were made of a file.' }
+)
+export const transferSchemas = [previewSchema, importedSchema]
+
+export const importQuery = Type.Object(
+  {
+    preview: Type.Optional(Type.String({ enum: ['true', 'false'], description: 'With `true` nothing is made.' })),
+    name: Type.Optional(Type.String({ maxLength: MAX_NAME, description: 'For lists that have no name in the file.' })),
+    decimal: Type.Optional(
+      Type.String({
+        enum: ['point', 'comma'],
+        description: 'What `1.500` and `1,500` mean where the file does not tell: what is before the fraction.'
+      })
+    )
+  },
+  { additionalProperties: false }
+)
+
+export const exportQuery = Type.Object(
+  { format: Type.Optional(Type.String({ enum: [...fileFormats], description: 'By default `json`.' })) },
+  { additionalProperties: false }
+)
+
+export const IMPORT_TEXT = `The body is a file of up to ${MAX_MB} MB or ${MAX_ITEMS} items: plain text, Markdown, CSV, JSON, or a spreadsheet (xlsx), of this application or another one. What it is is decided by what is in it. All of its lists are made, or none.`

@@ -1,0 +1,51 @@
+import rateLimit from '@fastify/rate-limit'
+import type { FastifyInstance, FastifyRequest } from 'fastify'
+import { AppError } from '../../shared/errors.ts'
+import { clientNetwork } from '../request/client-network.ts'
+
+/** Requests per minute and network, except those for verified links. This limits the guessing of tokens. */
+const MAX_UNVERIFIED_REQUESTS = 300
+/** Requests per minute, network and verified link. An open guest page polls twelve times a minute. */
+const MAX_LINK_REQUESTS = 3000
+/** Beyond this many the least recently used one is evicted, and has to be verified again. */
+const MAX_VERIFIED_LINKS = 5000
+
+/** Undefined on routes without a token. */
+function getLinkKey({ ip, params }: FastifyRequest): string | undefined {
+  const { token } = params as { token?: string }
+  return token === undefined ? undefined : `${clientNetwork(ip)} ${token}`
+}
+
+/**
+ * For pages whose address opens a list to whoever has it. A link is verified for a network once a request for it from there has
+ * succeeded, so these routes must respond to an unknown token with an error status.
+ */
+export async function linkScope(pages: FastifyInstance): Promise<void> {
+  const verified = new Set<string>()
+  const findVerifiedKey = (request: FastifyRequest) => {
+    const key = getLinkKey(request)
+    return key !== undefined && verified.has(key) ? key : undefined
+  }
+
+  await pages.register(rateLimit, {
+    global: false,
+    timeWindow: 60_000,
+    keyGenerator: request => findVerifiedKey(request) ?? clientNetwork(request.ip),
+    max: (_request, key) => (verified.has(key) ? MAX_LINK_REQUESTS : MAX_UNVERIFIED_REQUESTS),
+    errorResponseBuilder: (_request, { ttl }) =>
+      new AppError('rate_limited', 429, 'tooManyRequests', { retryAfterSeconds: Math.ceil(ttl / 1000) })
+  })
+  // After the body is parsed, so that the error page can keep the form, and before the token is looked up.
+  pages.addHook('preHandler', pages.rateLimit())
+
+  pages.addHook('onSend', async (request, reply) => {
+    // No search engine, no cache, and no site that is led to from here, is to have the address or what is there.
+    reply.headers({ 'x-robots-tag': 'noindex', 'referrer-policy': 'same-origin', 'cache-control': 'no-store' })
+    const key = getLinkKey(request)
+    if (key === undefined || reply.statusCode >= 400) return
+    verified.delete(key)
+    verified.add(key)
+    const [oldest = ''] = verified
+    if (verified.size > MAX_VERIFIED_LINKS) verified.delete(oldest)
+  })
+}

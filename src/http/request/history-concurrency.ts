@@ -1,0 +1,28 @@
+import type { FastifyInstance, FastifyRequest } from 'fastify'
+import { takeTurnsPerKey } from '../../accounts/passwords/fair-queue.ts'
+import { getAccount } from '../auth/require-login.ts'
+
+declare module 'fastify' {
+  interface FastifyContextConfig {
+    /** The handler reads the history of a list, and runs in the account's turn. @see inHistoryTurn */
+    readsHistory?: true
+  }
+}
+
+/** A read of the history can hold a change of 10,000 items, so one account must not run many at once. */
+const inTurn = takeTurnsPerKey(2)
+
+/** Runs a read of the history when the account has fewer than two running on this server. @throws AppError busy */
+export const inHistoryTurn = <R>(request: FastifyRequest, read: () => Promise<R>): Promise<R> =>
+  inTurn(String(getAccount(request).id), read)
+
+/** Applies `readsHistory` to the routes that are added afterwards. */
+export function registerHistoryTurns(app: FastifyInstance): void {
+  app.addHook('onRoute', route => {
+    if (!route.config?.readsHistory) return
+    const { handler } = route
+    route.handler = function (request, reply) {
+      return inHistoryTurn(request, async () => handler.call(this, request, reply))
+    }
+  })
+}

@@ -1,0 +1,40 @@
+import rateLimit from '@fastify/rate-limit'
+import type { FastifyInstance, FastifyRequest } from 'fastify'
+import { AppError } from '../../shared/errors.ts'
+import { getAccount } from '../auth/require-login.ts'
+import { sessionHere } from '../auth/session.ts'
+
+/** Counts a request if it is a write. Returns the seconds to wait if it exceeds the limit, and otherwise undefined. */
+export type WriteCounter = (request: FastifyRequest) => Promise<number | undefined>
+
+function getCounterKey(request: FastifyRequest): string {
+  const { list, routeOptions }: Partial<FastifyRequest> = request
+  // Per owner, or more links would multiply the limit. Guests must not use up the owner's own allowance.
+  if (list?.guestLink !== undefined) return `guests ${list.ownerId}`
+  // Per session, so that a stolen session or token cannot keep the user from revoking it.
+  if (routeOptions?.url?.startsWith('/conta/')) return `session ${sessionHere(request)}`
+  return `account ${getAccount(request).id}`
+}
+
+/** Each web server counts in its own memory: counters in the database would double the writes. */
+export async function createWriteCounter(app: FastifyInstance, maxPerMinute: number): Promise<WriteCounter> {
+  let counter!: ReturnType<FastifyInstance['createRateLimit']>
+  // In a scope of its own, or other scopes would inherit this limiter's decorators instead of getting their own.
+  await app.register(async scope => {
+    await scope.register(rateLimit, { global: false })
+    counter = scope.createRateLimit({ max: maxPerMinute, timeWindow: 60_000, keyGenerator: getCounterKey })
+  })
+  return async request => {
+    if (request.method === 'GET' || request.method === 'HEAD') return undefined
+    const result = await counter(request)
+    return !result.isAllowed && result.isExceeded ? result.ttlInSeconds : undefined
+  }
+}
+
+/** For pages of signed-in users or guests. Runs after the body is parsed, so that the error page can keep the form. */
+export function registerWriteLimit(pages: FastifyInstance, countWrite: WriteCounter): void {
+  pages.addHook('preHandler', async request => {
+    const retryAfterSeconds = await countWrite(request)
+    if (retryAfterSeconds !== undefined) throw new AppError('rate_limited', 429, 'tooManyWrites', { retryAfterSeconds })
+  })
+}

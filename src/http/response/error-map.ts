@@ -1,0 +1,108 @@
+import { MAX_TOKENS } from '../../accounts/tokens/service.ts'
+import type { MessageKey, Params } from '../../i18n/index.ts'
+import { MAX_QUANTITY } from '../../lists/items/quantity.ts'
+import { MAX_ITEMS } from '../../lists/items/service.ts'
+import { MAX_JOINED, MAX_LISTS, MAX_WITH_DELETED } from '../../lists/limits.ts'
+import { MAX_OF_ACCOUNT, MAX_OF_ITEM } from '../../lists/pictures/hashes.ts'
+import { MAX_INVITATIONS, MAX_MEMBERS } from '../../lists/sharing/invitations.ts'
+import { MAX_SHOPS } from '../../lists/shops/service.ts'
+import { Problem, type ProblemCode } from '../api/problem.ts'
+
+export interface RefusalTexts {
+  /** What the API answers; problem.ts has its status and texts. None where it cannot come to this. */
+  problem?: ProblemCode
+  /** What pages answer programs, with the status 409. */
+  error?: string
+  /** What pages tell people. */
+  key?: MessageKey
+  /** Values for the placeholders in both texts. */
+  params?: Params
+}
+
+/** Why a rule did nothing: what pages and the API say of it. A reason without an `error` is a page that does not exist. */
+export const refusals = {
+  noList: { problem: 'not_found' },
+  notThere: { problem: 'not_found' },
+  nothing: { problem: 'not_found' },
+  reused: { problem: 'key_reused', error: 'operation_reused', key: 'lists.reused' },
+  stale: { problem: 'precondition_failed' },
+  conflict: { problem: 'precondition_failed', error: 'conflict', key: 'item.conflict' },
+  uidTaken: { problem: 'id_taken' },
+  uidTwice: { problem: 'id_taken' },
+  full: { problem: 'list_full', error: 'list_full', key: 'list.full', params: { max: MAX_ITEMS } },
+  outOfBounds: {
+    problem: 'out_of_bounds',
+    error: 'out_of_bounds',
+    key: 'flash.outOfBounds',
+    params: { max: MAX_QUANTITY }
+  },
+  sameList: { problem: 'same_list', error: 'same_list', key: 'lists.sameList' },
+  firstList: { problem: 'first_list', error: 'first_list', key: 'lists.first' },
+  tooManyLists: { problem: 'lists_full', error: 'too_many_lists', key: 'lists.tooMany', params: { max: MAX_LISTS } },
+  tooManyDeleted: {
+    problem: 'deleted_lists_full',
+    error: 'too_many_deleted_lists',
+    key: 'lists.tooManyDeleted',
+    params: { max: MAX_WITH_DELETED }
+  },
+  tooManyJoined: {
+    problem: 'joined_lists_full',
+    error: 'too_many_joined_lists',
+    key: 'sharing.tooManyJoined',
+    params: { max: MAX_JOINED }
+  },
+  heirFull: { error: 'heir_full', key: 'sharing.heirFull' },
+  tooManyShops: { problem: 'shops_full', error: 'too_many_shops', key: 'shops.tooMany', params: { max: MAX_SHOPS } },
+  tooManyTokens: { error: 'tokens_full', key: 'tokens.full', params: { max: MAX_TOKENS } },
+  tooManyPictures: {
+    problem: 'item_pictures_full',
+    error: 'too_many',
+    key: 'picture.tooMany',
+    params: { max: MAX_OF_ITEM }
+  },
+  accountFull: {
+    problem: 'account_pictures_full',
+    error: 'account_full',
+    key: 'picture.accountFull',
+    params: { max: MAX_OF_ACCOUNT }
+  },
+  ownerFull: {
+    problem: 'account_pictures_full',
+    error: 'account_full',
+    key: 'picture.ownerFull',
+    params: { max: MAX_OF_ACCOUNT }
+  },
+  used: { problem: 'invitation_closed', error: 'used', key: 'invited.used' },
+  revoked: { problem: 'invitation_closed', error: 'revoked', key: 'invited.revoked' },
+  expired: { problem: 'invitation_closed', error: 'expired', key: 'invited.expired' },
+  tooManyMembers: {
+    problem: 'members_full',
+    error: 'too_many_members',
+    key: 'sharing.full',
+    params: { max: MAX_MEMBERS }
+  },
+  tooManyInvitations: {
+    problem: 'invitations_full',
+    error: 'too_many_invitations',
+    key: 'sharing.tooManyInvitations',
+    params: { max: MAX_INVITATIONS }
+  },
+  lastOwner: { problem: 'last_owner', error: 'last_owner', key: 'sharing.lastOwner' },
+  undone: { problem: 'undone', error: 'undone', key: 'history.refused.undone' },
+  tooOld: { problem: 'too_old', error: 'too_old', key: 'history.refused.tooOld' },
+  overtaken: { problem: 'overtaken', error: 'overtaken', key: 'history.refused.overtaken' },
+  moved: { problem: 'moved', error: 'moved', key: 'history.refused.moved' }
+} as const satisfies Record<string, RefusalTexts>
+
+export type Reason = keyof typeof refusals
+
+/** Values for the placeholders in a problem's texts. */
+export const paramsOf = (code: ProblemCode): Params =>
+  Object.values<RefusalTexts>(refusals).find(({ problem }) => problem === code)?.params ?? {}
+
+/** What the API answers. @param current how it is now, for who did not know */
+export function refusal(reason: Reason, current?: object): Problem {
+  const { problem, params }: RefusalTexts = refusals[reason]
+  if (problem === undefined) throw new Error(`${reason} is no answer of the API`)
+  return new Problem(problem, { ...(params && { params }), ...(current && { current }) })
+}

@@ -1,0 +1,171 @@
+import { readdirSync } from 'node:fs'
+import view from '@fastify/view'
+import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
+import nunjucks from 'nunjucks'
+import type { Lifecycle } from '../../cluster/server-state.ts'
+import type { Config } from '../../config/config.ts'
+import {
+  type Language,
+  languageNames,
+  languages,
+  scriptTexts,
+  type Translate,
+  textOf,
+  timeElement,
+  translator
+} from '../../i18n/index.ts'
+import { newKey } from '../../shared/crypto.ts'
+import { releaseFile } from '../../shared/release.ts'
+import { lastListOf } from '../auth/list-access.ts'
+import { languageOf } from '../request/language.ts'
+import { localPath, pageOfForm } from '../request/local-path.ts'
+import type { AssetNames } from './assets.ts'
+import { actionIn, type Flash, takeFlash } from './respond.ts'
+
+declare module 'fastify' {
+  interface FastifyReply {
+    /** A page of views/ as HTML, with what every page needs beside `data`; to be returned from a handler. */
+    page(name: PageName, data?: Record<string, unknown>): Promise<string>
+  }
+}
+
+export type PageName =
+  | 'import'
+  | 'index'
+  | 'login'
+  | 'openid-join'
+  | 'openid-email'
+  | 'signup'
+  | 'logout'
+  | 'forgotten'
+  | 'reset'
+  | 'list'
+  | 'new-item'
+  | 'pending'
+  | 'shops'
+  | 'item'
+  | 'pictures'
+  | 'usual'
+  | 'account'
+  | 'leave'
+  | 'openid'
+  | 'lists'
+  | 'list-options'
+  | 'sharing'
+  | 'invitation'
+  | 'invitation-closed'
+  | 'invited'
+  | 'guest'
+  | 'move'
+  | 'history'
+  | 'as-it-was'
+  | 'print'
+  | 'text'
+  | 'search'
+  | 'tokens'
+  | 'token'
+  | 'api'
+  | 'server'
+  | 'cluster'
+  | 'error'
+  | 'offline'
+  | 'resend'
+
+/** How templates are written. */
+export const SPELLING = { autoescape: true, throwOnUndefined: true, trimBlocks: true, lstripBlocks: true }
+
+export const VIEWS = releaseFile('views')
+
+export async function views(
+  app: FastifyInstance,
+  { config, lifecycle, assetNames }: { config: Config; lifecycle: Lifecycle; assetNames: AssetNames }
+): Promise<void> {
+  await app.register(view, {
+    engine: { nunjucks },
+    templates: VIEWS,
+    viewExt: 'njk',
+    options: {
+      ...SPELLING,
+      onConfigure(env: nunjucks.Environment) {
+        env.addGlobal('asset', (name: string) => {
+          const hashed = assetNames.get(name)
+          if (hashed === undefined) throw new Error(`no such asset: ${name}`)
+          return `/static/${hashed}`
+        })
+        // None is read later, when the storage of the release's folder may stand still. Each is compiled when a page is first
+        // made of it: all of them would be much of a server's start, and whether they compile is for the tests.
+        for (const file of readdirSync(VIEWS)) if (file.endsWith('.njk')) env.getTemplate(file)
+      }
+    }
+  })
+
+  // The login starts on the host that the provider returns to, as its cookie is kept for that host.
+  const openId = config.openId ? { name: config.openId.name, url: `${config.openId.siteUrl}/login/openid` } : null
+
+  // A browser asks for it before it has read any of the page.
+  const preload = `</static/${assetNames.get('main.css')}>; rel=preload; as=style`
+
+  app.decorateReply('page', async function page(this: FastifyReply, name, data = {}) {
+    const { request } = this
+    const lang = languageOf(request)
+    const t = translator(lang)
+    const flash = takeFlash(request, this)
+    const account = request.account
+    this.headers({ 'cache-control': 'no-store', link: preload })
+    return this.viewAsync(name, {
+      lang,
+      languages: languageChoices[lang],
+      t,
+      scriptTexts: scriptTextsIn[lang],
+      time: timeIn[lang],
+      path: pagePath(request),
+      csrfToken: this.formToken(),
+      account: account ? { id: account.id, name: account.name, email: account.email } : null,
+      isSharedComputer: request.isSharedComputer,
+      server: lifecycle.serverName,
+      lastList: account && lastListOf(request, account.id) !== undefined ? '/listas/ultima' : '/carrinho/',
+      serverLine: config.serverLine,
+      clusterPage: config.clusterPage,
+      signupOpen: config.signup === 'open',
+      openId,
+      databaseNode: request.db.node ?? null,
+      flash: flash ? flashOnPage(flash, t) : null,
+      ...data
+    })
+  })
+}
+
+/** A message with its buttons; that for undoing is the last one. */
+function flashOnPage(flash: Flash, t: Translate) {
+  const { kind, undo, action } = flash
+  const actions = [
+    ...(action ? [{ ...actionIn(t, action), isUndo: false }] : []),
+    ...(undo ? [{ text: t('undo.button'), path: undo.path, name: 'version', value: undo.version, isUndo: true }] : [])
+  ]
+  return { kind, text: textOf(t, flash), actions, operation: newKey() }
+}
+
+const perLanguage = <T>(make: (language: Language) => T): Record<Language, T> => ({
+  pt: make('pt'),
+  en: make('en'),
+  es: make('es')
+})
+
+const scriptTextsIn = perLanguage(language => scriptTexts(translator(language)))
+
+const timeIn = perLanguage(timeElement)
+
+const languageChoices = perLanguage(current =>
+  languages.map(code => ({ code, name: languageNames[code], current: code === current }))
+)
+
+/** Where the page being answered can be asked for again; the answer to a POST has its form's page. */
+function pagePath(request: FastifyRequest): string {
+  const { method, url, server, routeOptions } = request
+  // A route's own path leads there; only what was added to it has to be looked at.
+  if (method === 'GET') return url === routeOptions.url ? url : (localPath(url) ?? '/')
+  const page = pageOfForm(request)
+  if (page !== undefined) return page
+  const path = url.split('?', 1)[0] ?? '/'
+  return server.hasRoute({ method: 'GET', url: path }) ? path : '/'
+}

@@ -1,6 +1,0 @@
-import { parentPort, workerData } from 'node:worker_threads'
-import { readLists } from './read.ts'
-
-// A worker thread that parses one file and ends. read-queue.ts starts it.
-
-parentPort?.postMessage(readLists(...(workerData as Parameters<typeof readLists>)))

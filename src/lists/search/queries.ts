@@ -1,0 +1,54 @@
+import { and, desc, eq, isNull, lte } from 'drizzle-orm'
+import type { Db } from '../../store/db.ts'
+import { accounts, items, lists, members } from '../../store/tables.ts'
+import { placeOfItems } from '../access.ts'
+import { MAX_ID } from '../ids.ts'
+
+const itemColumns = {
+  id: items.id,
+  listId: items.listId,
+  type: items.type,
+  quantity: items.quantity,
+  thousandths: items.thousandths,
+  unit: items.unit,
+  shop: items.shop,
+  note: items.note,
+  doneAt: items.doneAt
+}
+
+export type ItemRow = Pick<typeof items.$inferSelect, keyof typeof itemColumns>
+export type ListRow = Pick<typeof lists.$inferSelect, 'id' | 'firstOf' | 'name' | 'putAwayAt'>
+type SharedRow = ItemRow & Pick<ListRow, 'putAwayAt'> & { list: string; owner: string }
+
+const isBefore = (id: number | undefined) => lte(items.id, id === undefined ? MAX_ID : id - 1)
+
+/** What an account has on all its lists. */
+export const searchStore = {
+  /** The newest first, at most `limit`, of those before item `before`. */
+  items: async (db: Db, accountId: number, before: number | undefined, limit: number): Promise<ItemRow[]> =>
+    db
+      .select(itemColumns)
+      .from(items)
+      .where(and(eq(items.accountId, accountId), isBefore(before)))
+      .orderBy(desc(items.id))
+      .limit(limit),
+
+  /** On lists that others share with the account, like `items`; `listId` is the number of the list. */
+  shared: async (db: Db, accountId: number, before: number | undefined, limit: number): Promise<SharedRow[]> =>
+    db
+      .select({ ...itemColumns, listId: lists.id, list: lists.name, owner: accounts.name, putAwayAt: lists.putAwayAt })
+      .from(members)
+      .innerJoin(lists, and(eq(lists.id, members.listId), isNull(lists.removedAt)))
+      .innerJoin(accounts, eq(accounts.id, lists.ownerId))
+      .innerJoin(items, and(eq(items.accountId, lists.ownerId), eq(items.listId, placeOfItems)))
+      .where(and(eq(members.accountId, accountId), isBefore(before)))
+      .orderBy(desc(items.id))
+      .limit(limit),
+
+  /** The account's own lists, archived ones too. */
+  lists: async (db: Db, accountId: number): Promise<ListRow[]> =>
+    db
+      .select({ id: lists.id, firstOf: lists.firstOf, name: lists.name, putAwayAt: lists.putAwayAt })
+      .from(lists)
+      .where(and(eq(lists.ownerId, accountId), isNull(lists.removedAt)))
+}
