@@ -38,7 +38,7 @@ describe('a new password', () => {
   })
 
   test('is none of the thousands that are both common and long enough, each of them looked up', () => {
-    const words = readFileSync(join(root, 'lists/common-passwords.txt'), 'utf8').split('\n').filter(Boolean)
+    const words = readFileSync(join(root, 'resources/common-passwords.txt'), 'utf8').split('\n').filter(Boolean)
     assert.ok(words.length >= 3000, 'ASVS 6.2.4 asks for 3000')
     assert.deepEqual(words, [...new Set(words)].sort(), 'sorted, each once')
     for (const word of words) {

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import type { MessageKey } from '../../i18n/index.ts'
 import { releaseFile } from '../../shared/release.ts'
 
-const LIST = releaseFile('lists/common-passwords.txt')
+const LIST = releaseFile('resources/common-passwords.txt')
 
 /** Read at once, as a server that is ready needs nothing of its release's folder, which may be on a storage that fails. */
 let text = readFileSync(LIST, 'utf8')
