@@ -20,14 +20,22 @@ const filesIn = async folder =>
 
 const PUBLIC_PATH = '/static'
 
+/** Scripts whose asset name differs from their file's. Open tabs of earlier releases request them by these names. */
+const ASSET_NAMES = { print: 'paper', suggestions: 'usual', 'legacy-outbox': 'earlier', 'service-worker': 'worker' }
+
+function getAssetName(file) {
+  const name = basename(file, '.ts')
+  return ASSET_NAMES[name] ?? name
+}
+
 /** The one script that fetches another. Each is a file whole: what both use is in both, or it would be a third to wait for. */
-const isApp = file => basename(file) === 'app.ts'
+const isApp = ({ out }) => out === 'app'
 const fetchedLater = names => ({
   name: 'a script that is fetched by its hashed name',
   setup(build) {
     build.onResolve({ filter: /./ }, ({ kind, path }) =>
       kind === 'dynamic-import'
-        ? { path: `${PUBLIC_PATH}/${names[basename(path).replace(/\.ts$/, '.js')]}`, external: true }
+        ? { path: `${PUBLIC_PATH}/${names[`${getAssetName(path)}.js`]}`, external: true }
         : undefined
     )
   }
@@ -78,7 +86,8 @@ export const bundlePrograms = (root, toDir) =>
  */
 export async function bundle(root, toDir) {
   await rm(toDir, { recursive: true, force: true })
-  const scripts = (await filesIn(join(root, 'web'))).filter(file => /(?<!\.d)\.ts$/.test(file))
+  const sources = [...(await filesIn(join(root, 'web/entries'))), join(root, 'web/service-worker.ts')]
+  const scripts = sources.map(file => ({ in: file, out: getAssetName(file) }))
   const others = await filesIn(join(root, 'static'))
   const names = {}
   const make = async (entryPoints, plugins = []) => {

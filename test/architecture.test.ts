@@ -225,8 +225,18 @@ describe('the browser’s side', () => {
   /** The highest first: a script may import from its own floor and from those below. */
   const partOf = (path: string) => (dirname(path) === '.' ? path : (path.split('/')[0] ?? ''))
   const webFloors = [
-    ['app.ts', 'cluster.ts', 'shops.ts', 'pictures.ts', 'paper.ts', 'usual.ts', 'email.ts', 'guest.ts', 'worker.ts'],
-    ['morph.ts', 'hints.ts', 'earlier.ts'],
+    [
+      'app.ts',
+      'cluster.ts',
+      'shops.ts',
+      'pictures.ts',
+      'print.ts',
+      'suggestions.ts',
+      'email.ts',
+      'guest.ts',
+      'worker.ts'
+    ],
+    ['morph.ts', 'hints.ts', 'legacy-outbox.ts'],
     ['elements', 'cluster'],
     ['outbox', 'offline'],
     ['shared']

@@ -3,7 +3,7 @@ import { readEntries } from '../../src/lists/quick-entry/entries.ts'
 import { asEntry } from '../../src/lists/quick-entry/format.ts'
 import { isComposing } from '../shared/composing.ts'
 import { make, makeButton } from '../shared/dom.ts'
-import { shrink } from '../shared/shrink.ts'
+import { shrink } from '../shared/resize-image.ts'
 import { languageCode, say } from '../shared/texts.ts'
 import { readAmount, rowsOf, typeIn } from './item-rows.ts'
 

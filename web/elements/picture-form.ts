@@ -4,7 +4,7 @@ import { accountOfPage, isSharedComputer, signIn } from '../shared/account.ts'
 import { get, make, parsePage } from '../shared/dom.ts'
 import { mintKey } from '../shared/keys.ts'
 import { isOurPage, isSignedOut, requestSite } from '../shared/request.ts'
-import { shrink } from '../shared/shrink.ts'
+import { shrink } from '../shared/resize-image.ts'
 import { say } from '../shared/texts.ts'
 
 const TIMEOUT_MS = 60_000

@@ -54,7 +54,7 @@ async function sendInBackground(): Promise<void> {
   await sync?.register('outbox').catch(() => {})
 }
 
-/** Whether the service worker served this page from its cache (web/worker.ts). */
+/** Whether the service worker served this page from its cache (web/service-worker.ts). */
 export const isCachedPage = (): boolean => document.body.dataset.saved !== undefined
 
 /** When this page, or the cached one that it is, was requested. */

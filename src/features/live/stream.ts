@@ -6,7 +6,7 @@ import { recogniseBearer } from '../../http/api/bearer.ts'
 import { wantsJson } from '../../http/request/language.ts'
 import type { ListVersion, ListWatcher } from '../../lists/watcher.ts'
 
-/** So often an event says that the stream is alive: a page gives it up after 8 s of silence (web/shared/list-news.ts), balancers after 20 s. */
+/** So often an event says that the stream is alive: a page gives it up after 8 s of silence (web/shared/live-updates.ts), balancers after 20 s. */
 const SIGN_MS = 3000
 /** A stream ends after about this long. The browser reconnects, and its session is checked again. */
 const LIFE_MS = 5 * 60_000

@@ -1,21 +1,21 @@
 // Loaded on every page. All pages work without it: it avoids reloads, and retries when no server answers.
 
-import './elements/toast-region.ts'
-import { restoreDraft } from './elements/draft.ts'
-import { ItemList } from './elements/item-list.ts'
-import { ListChanges } from './elements/list-changes.ts'
-import { reportSiteState } from './elements/notices.ts'
-import './elements/quantity-stepper.ts'
-import './elements/add-item.ts'
-import './elements/outbox-state.ts'
-import './elements/try-again.ts'
-import './elements/send-again.ts'
-import './outbox/leaving.ts'
-import { isCachedPage, startOutbox } from './outbox/page.ts'
-import { watchLists } from './shared/list-news.ts'
-import './shared/menus.ts'
-import { keepListsHere } from './shared/offline.ts'
-import './shared/times.ts'
+import '../elements/toast-region.ts'
+import { restoreDraft } from '../elements/draft.ts'
+import { ItemList } from '../elements/item-list.ts'
+import { ListChanges } from '../elements/list-changes.ts'
+import { reportSiteState } from '../elements/notices.ts'
+import '../elements/quantity-stepper.ts'
+import '../elements/add-item.ts'
+import '../elements/outbox-state.ts'
+import '../elements/try-again.ts'
+import '../elements/send-again.ts'
+import '../outbox/leaving.ts'
+import { isCachedPage, startOutbox } from '../outbox/page.ts'
+import { watchLists } from '../shared/live-updates.ts'
+import '../shared/menus.ts'
+import { keepListsHere } from '../shared/offline.ts'
+import '../shared/times.ts'
 
 function hasEarlier(): boolean {
   try {
@@ -25,7 +25,8 @@ function hasEarlier(): boolean {
     return false
   }
 }
-if (hasEarlier()) import('./earlier.ts').then(({ takeOverEarlier }) => takeOverEarlier()).then(startOutbox, startOutbox)
+if (hasEarlier())
+  import('./legacy-outbox.ts').then(({ takeOverEarlier }) => takeOverEarlier()).then(startOutbox, startOutbox)
 else startOutbox()
 
 /** Fetched once. If that fails, the list replaces its rows instead of morphing them. */

@@ -1,7 +1,7 @@
 // Loaded only if a page of release 0.3 left unsent changes in this tab's sessionStorage.
 
-import { newEntry } from './outbox/entry.ts'
-import { EntryStore } from './outbox/storage.ts'
+import { newEntry } from '../outbox/entry.ts'
+import { EntryStore } from '../outbox/storage.ts'
 
 const PREFIX = 'carrinho-kept-'
 

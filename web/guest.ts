@@ -1,8 +1,0 @@
-// On the page of a guest's link, which works without it.
-
-import './elements/guest-list.ts'
-import './elements/notices.ts'
-import './elements/outbox-state.ts'
-import { startOutbox } from './outbox/page.ts'
-
-startOutbox()
