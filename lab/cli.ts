@@ -1,12 +1,12 @@
 import { relative } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { faultKinds, parseFault } from './faults/index.ts'
-import { listenForInterrupt } from './interrupt.ts'
-import { Lab, ROOT_DIR } from './lab.ts'
-import { isHost } from './network.ts'
-import { describeHttps, publishedAt } from './published.ts'
 import { publishRuns, rewriteReport, writeOverview } from './report/files.ts'
-import { runScenario } from './run.ts'
+import { listenForInterrupt } from './runner/interrupt.ts'
+import { Lab, ROOT_DIR } from './runner/lab.ts'
+import { isHost } from './runner/network.ts'
+import { describeHttps, publishedAt } from './runner/published.ts'
+import { runScenario } from './runner/run.ts'
 import { findScenario, scenarios } from './scenarios/index.ts'
 
 const USAGE = `npm run lab -- COMMAND

@@ -1,4 +1,4 @@
-import { docker } from '../docker.ts'
+import { docker } from '../runner/docker.ts'
 import { areHealthy, type FaultKind } from './fault.ts'
 
 /**

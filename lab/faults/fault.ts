@@ -1,5 +1,5 @@
-import type { Lab } from '../lab.ts'
-import type { Host } from '../network.ts'
+import type { Lab } from '../runner/lab.ts'
+import type { Host } from '../runner/network.ts'
 
 /** Something that breaks, with its heal. Healing what is well does nothing. */
 export interface Fault {

@@ -1,11 +1,11 @@
 import type { ChildProcess } from 'node:child_process'
 import { text } from 'node:stream/consumers'
-import { HEALED, STATE_REACHED } from '../budgets.ts'
-import { docker } from '../docker.ts'
-import type { Lab } from '../lab.ts'
-import type { Host } from '../network.ts'
-import { askPostgres, endSessionsOfPostgres, isPostgres } from '../postgres.ts'
-import { waitFor } from '../waiting.ts'
+import { askPostgres, endSessionsOfPostgres, isPostgres } from '../probes/postgres.ts'
+import { docker } from '../runner/docker.ts'
+import type { Lab } from '../runner/lab.ts'
+import type { Host } from '../runner/network.ts'
+import { HEALED, STATE_REACHED } from '../runner/timeouts.ts'
+import { waitFor } from '../runner/waiting.ts'
 import { areHealthy, type Fault } from './fault.ts'
 
 /** One node's. */

@@ -1,4 +1,4 @@
-import { type Host, isHost } from '../network.ts'
+import { type Host, isHost } from '../runner/network.ts'
 import { crashHaproxy } from './crash-haproxy.ts'
 import { cut } from './cut.ts'
 import type { Fault } from './fault.ts'

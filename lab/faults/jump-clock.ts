@@ -1,5 +1,5 @@
-import type { Lab } from '../lab.ts'
-import type { Host } from '../network.ts'
+import type { Lab } from '../runner/lab.ts'
+import type { Host } from '../runner/network.ts'
 import { areHealthy, type Fault } from './fault.ts'
 
 /** As when a machine takes its clock, which is in UTC, for local time. */

@@ -1,5 +1,5 @@
-import { HEALED } from '../budgets.ts'
-import { docker } from '../docker.ts'
+import { docker } from '../runner/docker.ts'
+import { HEALED } from '../runner/timeouts.ts'
 import { areHealthy, type FaultKind } from './fault.ts'
 
 /** kill -9 of every process of the hosts, at one moment. The engine does not start them again by itself. */

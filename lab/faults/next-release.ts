@@ -1,8 +1,8 @@
-import { STATE_REACHED } from '../budgets.ts'
-import { docker } from '../docker.ts'
-import type { Lab } from '../lab.ts'
-import type { Host } from '../network.ts'
-import { waitFor } from '../waiting.ts'
+import { docker } from '../runner/docker.ts'
+import type { Lab } from '../runner/lab.ts'
+import type { Host } from '../runner/network.ts'
+import { STATE_REACHED } from '../runner/timeouts.ts'
+import { waitFor } from '../runner/waiting.ts'
 import { areHealthy, type Fault } from './fault.ts'
 
 const NEXT = 'carrinho-web-next'

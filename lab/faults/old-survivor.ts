@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { Host } from '../network.ts'
+import type { Host } from '../runner/network.ts'
 import { cut } from './cut.ts'
 import { areHealthy, type FaultKind } from './fault.ts'
 import { kill } from './kill.ts'

@@ -1,4 +1,4 @@
-import type { Host } from '../network.ts'
+import type { Host } from '../runner/network.ts'
 import { areHealthy, type Fault } from './fault.ts'
 
 const TIMES = 10

@@ -1,4 +1,4 @@
-import { docker } from '../docker.ts'
+import { docker } from '../runner/docker.ts'
 import { areHealthy, type FaultKind } from './fault.ts'
 
 /** A deployment, or an upgrade: each host is stopped in order, started, and awaited before the next one's turn. */

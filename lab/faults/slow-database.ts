@@ -1,8 +1,8 @@
-import { STATE_REACHED } from '../budgets.ts'
-import type { Lab } from '../lab.ts'
-import type { Host } from '../network.ts'
-import { endSessionsOfPostgres, isPostgres } from '../postgres.ts'
-import { waitFor } from '../waiting.ts'
+import { endSessionsOfPostgres, isPostgres } from '../probes/postgres.ts'
+import type { Lab } from '../runner/lab.ts'
+import type { Host } from '../runner/network.ts'
+import { STATE_REACHED } from '../runner/timeouts.ts'
+import { waitFor } from '../runner/waiting.ts'
 import { areHealthy, type Fault } from './fault.ts'
 
 const DELAY_MS = 2_000

@@ -1,6 +1,6 @@
-import { docker } from '../docker.ts'
-import type { Lab } from '../lab.ts'
-import type { Host } from '../network.ts'
+import { docker } from '../runner/docker.ts'
+import type { Lab } from '../runner/lab.ts'
+import type { Host } from '../runner/network.ts'
 import { areHealthy, type Fault } from './fault.ts'
 
 const SHARE = 0.05

@@ -1,4 +1,4 @@
-import type { Host } from '../network.ts'
+import type { Host } from '../runner/network.ts'
 import { areHealthy, type Fault } from './fault.ts'
 
 /** The HAProxy service alone is stopped, as in the report's experiments 2 and 4; the host and its Keepalived go on. */

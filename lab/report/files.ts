@@ -1,6 +1,6 @@
 import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { LAB_DIR, Lab } from '../lab.ts'
+import { LAB_DIR, Lab } from '../runner/lab.ts'
 import type { Heard, Line } from '../workload/history.ts'
 import type { FileLine } from '../workload/storage.ts'
 import { renderMarkdown, renderOverview, renderReport } from './html.ts'

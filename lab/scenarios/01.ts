@@ -1,6 +1,6 @@
-import { claimNothingLost, claimTotalOutage } from '../common-claims.ts'
 import { kill } from '../faults/index.ts'
-import type { Scenario } from '../scenario.ts'
+import type { Scenario } from '../runner/scenario.ts'
+import { claimNothingLost, claimTotalOutage } from '../trials/common-checks.ts'
 
 const REQUESTS = 20
 

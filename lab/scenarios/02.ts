@@ -1,13 +1,13 @@
-import { STATE_REACHED } from '../budgets.ts'
 import { findLongestGap } from '../checker/gaps.ts'
 import { median } from '../checker/tally.ts'
 import { type Advert, readAdverts } from '../checker/vrrp.ts'
-import { claimNothingLost, claimSurvived } from '../common-claims.ts'
 import { stopHaproxy } from '../faults/index.ts'
-import type { Host } from '../network.ts'
 import type { FaultRecord } from '../report/result.ts'
-import type { Scenario } from '../scenario.ts'
-import { ifReached, type Stage } from '../stage.ts'
+import { ifReached, type Stage } from '../runner/context.ts'
+import type { Host } from '../runner/network.ts'
+import type { Scenario } from '../runner/scenario.ts'
+import { STATE_REACHED } from '../runner/timeouts.ts'
+import { claimNothingLost, claimSurvived } from '../trials/common-checks.ts'
 
 const REPETITIONS = 5
 /** The one that stands by first: settings are changed in this order. */

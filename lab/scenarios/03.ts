@@ -1,9 +1,9 @@
-import { STATE_REACHED } from '../budgets.ts'
-import { claimNothingLost, claimTotalOutage } from '../common-claims.ts'
 import { kill } from '../faults/index.ts'
-import type { Scenario } from '../scenario.ts'
-import { ifReached } from '../stage.ts'
-import { writeTogether } from '../writers.ts'
+import { ifReached } from '../runner/context.ts'
+import type { Scenario } from '../runner/scenario.ts'
+import { STATE_REACHED } from '../runner/timeouts.ts'
+import { claimNothingLost, claimTotalOutage } from '../trials/common-checks.ts'
+import { writeTogether } from '../trials/writers.ts'
 
 /** Of one customer's answers, the least share that each database node must have: HAProxy takes turns by connection, not by query. */
 const LEAST_SHARE = 0.1

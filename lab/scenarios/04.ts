@@ -1,12 +1,12 @@
 import type { Allowance } from '../checker/failures.ts'
 import { findLongestGap } from '../checker/gaps.ts'
 import { median } from '../checker/tally.ts'
-import { claimNothingLost, claimSurvived } from '../common-claims.ts'
 import { kill, stopHaproxy } from '../faults/index.ts'
-import type { Host } from '../network.ts'
 import type { FaultRecord } from '../report/result.ts'
-import type { Scenario } from '../scenario.ts'
-import type { Stage } from '../stage.ts'
+import type { Stage } from '../runner/context.ts'
+import type { Host } from '../runner/network.ts'
+import type { Scenario } from '../runner/scenario.ts'
+import { claimNothingLost, claimSurvived } from '../trials/common-checks.ts'
 
 /** The latency target for each failover. The measured figures are far below. */
 const SURVIVED_WITHIN_MS = 5_000

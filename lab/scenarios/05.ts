@@ -1,10 +1,10 @@
-import { STATE_REACHED } from '../budgets.ts'
-import { claimNothingLost, claimSurvived, claimTotalOutage } from '../common-claims.ts'
 import { kill, stop } from '../faults/index.ts'
-import { readState, waitForSize } from '../galera.ts'
-import type { Host } from '../network.ts'
-import type { Scenario } from '../scenario.ts'
-import { ifReached, type Stage } from '../stage.ts'
+import { readState, waitForSize } from '../probes/galera.ts'
+import { ifReached, type Stage } from '../runner/context.ts'
+import type { Host } from '../runner/network.ts'
+import type { Scenario } from '../runner/scenario.ts'
+import { STATE_REACHED } from '../runner/timeouts.ts'
+import { claimNothingLost, claimSurvived, claimTotalOutage } from '../trials/common-checks.ts'
 
 const SURVIVED_WITHIN_MS = 6_000
 

@@ -1,10 +1,10 @@
-import { STATE_REACHED } from '../budgets.ts'
 import { checkShares } from '../checker/shares.ts'
 import { countBy } from '../checker/tally.ts'
-import { claimNothingLost } from '../common-claims.ts'
-import type { Host } from '../network.ts'
-import type { Scenario } from '../scenario.ts'
-import { ifReached, type Stage } from '../stage.ts'
+import { ifReached, type Stage } from '../runner/context.ts'
+import type { Host } from '../runner/network.ts'
+import type { Scenario } from '../runner/scenario.ts'
+import { STATE_REACHED } from '../runner/timeouts.ts'
+import { claimNothingLost } from '../trials/common-checks.ts'
 
 const REQUESTS = 240
 /** The least number of requests that must pass a drained server by. */

@@ -1,9 +1,9 @@
-import { STATE_REACHED } from '../budgets.ts'
-import { claimForgeriesDropped, claimNothingLost, claimSurvived } from '../common-claims.ts'
 import { kill } from '../faults/index.ts'
-import type { Host } from '../network.ts'
-import type { Scenario } from '../scenario.ts'
-import { ifReached, type Stage } from '../stage.ts'
+import { ifReached, type Stage } from '../runner/context.ts'
+import type { Host } from '../runner/network.ts'
+import type { Scenario } from '../runner/scenario.ts'
+import { STATE_REACHED } from '../runner/timeouts.ts'
+import { claimForgeriesDropped, claimNothingLost, claimSurvived } from '../trials/common-checks.ts'
 import type { Line } from '../workload/history.ts'
 
 /** The one that stands by first: settings are changed in this order. */

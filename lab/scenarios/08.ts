@@ -1,8 +1,5 @@
-import { STATE_REACHED } from '../budgets.ts'
 import { countBy } from '../checker/tally.ts'
-import { claimForgeriesDropped, claimNothingLost, claimSurvived } from '../common-claims.ts'
 import { kill } from '../faults/index.ts'
-import type { Host } from '../network.ts'
 import {
   findHostsOfPostgres,
   findPrimaries,
@@ -11,11 +8,14 @@ import {
   POSTGRES_HOSTS,
   queryPostgres,
   waitForAllAttached
-} from '../postgres.ts'
-import { claimHostsStartAgain } from '../postgres-starts.ts'
+} from '../probes/postgres.ts'
 import type { FaultRecord } from '../report/result.ts'
-import type { Scenario } from '../scenario.ts'
-import { ifReached, type Stage } from '../stage.ts'
+import { ifReached, type Stage } from '../runner/context.ts'
+import type { Host } from '../runner/network.ts'
+import type { Scenario } from '../runner/scenario.ts'
+import { STATE_REACHED } from '../runner/timeouts.ts'
+import { claimForgeriesDropped, claimNothingLost, claimSurvived } from '../trials/common-checks.ts'
+import { claimHostsStartAgain } from '../trials/postgres-starts.ts'
 import { isWrite } from '../workload/history.ts'
 
 /** The primary's death, and that of a pgpool. */

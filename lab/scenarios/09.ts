@@ -1,11 +1,6 @@
-import { STATE_REACHED } from '../budgets.ts'
 import { type FileLedger, findLongestFileGap, groupTracks } from '../checker/files.ts'
 import { median } from '../checker/tally.ts'
-import { claimNothingLost, claimSurvived } from '../common-claims.ts'
 import { cut, type Fault, freeze, kill, rolling, switchRelease } from '../faults/index.ts'
-import type { FaultRecord } from '../report/result.ts'
-import type { Scenario } from '../scenario.ts'
-import { type BreakOptions, ifReached, type Stage } from '../stage.ts'
 import {
   AS_NOBODY,
   countConnected,
@@ -21,7 +16,12 @@ import {
   type Volume,
   WEB_HOSTS,
   waitForHeal
-} from '../storage.ts'
+} from '../probes/storage.ts'
+import type { FaultRecord } from '../report/result.ts'
+import { type BreakOptions, ifReached, type Stage } from '../runner/context.ts'
+import type { Scenario } from '../runner/scenario.ts'
+import { STATE_REACHED } from '../runner/timeouts.ts'
+import { claimNothingLost, claimSurvived } from '../trials/common-checks.ts'
 import type { FileLine } from '../workload/storage.ts'
 
 /** No shopper waits longer for the list, whatever the storage does: the list is not on it. */

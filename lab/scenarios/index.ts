@@ -1,4 +1,4 @@
-import type { Scenario } from '../scenario.ts'
+import type { Scenario } from '../runner/scenario.ts'
 import { scenario as scenario01 } from './01.ts'
 import { scenario as scenario02 } from './02.ts'
 import { scenario as scenario03 } from './03.ts'

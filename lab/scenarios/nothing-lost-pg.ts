@@ -11,12 +11,12 @@ import {
   starve,
   stop
 } from '../faults/index.ts'
-import type { Host } from '../network.ts'
-import { findHostsOfPostgres, PGPOOLS, POSTGRES_HOSTS, waitForAllAttached } from '../postgres.ts'
-import type { Scenario } from '../scenario.ts'
-import type { Stage } from '../stage.ts'
-import { runTrials, type Trial } from '../trials.ts'
-import { holderOf, webTrials } from '../web-trials.ts'
+import { findHostsOfPostgres, PGPOOLS, POSTGRES_HOSTS, waitForAllAttached } from '../probes/postgres.ts'
+import type { Stage } from '../runner/context.ts'
+import type { Host } from '../runner/network.ts'
+import type { Scenario } from '../runner/scenario.ts'
+import { runTrials, type Trial } from '../trials/trials.ts'
+import { holderOf, webTrials } from '../trials/web-trials.ts'
 
 const primary = async (stage: Stage): Promise<Host> => (await findHostsOfPostgres(stage)).primary
 const standby = async (stage: Stage): Promise<Host> => (await findHostsOfPostgres(stage)).standbys[0] ?? 'pg02'

@@ -17,13 +17,13 @@ import {
   stop,
   stopKeepalived
 } from '../faults/index.ts'
-import { waitForSize } from '../galera.ts'
-import type { Host } from '../network.ts'
-import type { Scenario } from '../scenario.ts'
-import type { Stage } from '../stage.ts'
-import { runTrials, type Trial } from '../trials.ts'
-import { holderOf, webTrials } from '../web-trials.ts'
-import { writeTogether } from '../writers.ts'
+import { waitForSize } from '../probes/galera.ts'
+import type { Stage } from '../runner/context.ts'
+import type { Host } from '../runner/network.ts'
+import type { Scenario } from '../runner/scenario.ts'
+import { runTrials, type Trial } from '../trials/trials.ts'
+import { holderOf, webTrials } from '../trials/web-trials.ts'
+import { writeTogether } from '../trials/writers.ts'
 
 const databaseBalancer = holderOf('databaseVirtualAddress', ['haproxy03', 'haproxy04'])
 /** The node that answered most of late: the other one may have come back so recently that hardly anyone would miss it. */

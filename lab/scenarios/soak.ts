@@ -1,11 +1,11 @@
-import { STATE_REACHED } from '../budgets.ts'
 import { fitSlope } from '../checker/slope.ts'
 import { median } from '../checker/tally.ts'
-import { claimNothingLost, claimSurvived } from '../common-claims.ts'
 import { cut, type Fault, freeze, kill, rolling, slowDatabase, stop, stopKeepalived } from '../faults/index.ts'
-import type { Host } from '../network.ts'
-import type { Scenario } from '../scenario.ts'
-import { Interrupted, type Stage } from '../stage.ts'
+import { Interrupted, type Stage } from '../runner/context.ts'
+import type { Host } from '../runner/network.ts'
+import type { Scenario } from '../runner/scenario.ts'
+import { STATE_REACHED } from '../runner/timeouts.ts'
+import { claimNothingLost, claimSurvived } from '../trials/common-checks.ts'
 
 const MINUTES = 60
 /** The deadline of a request: nobody sees the page that apologises. */

@@ -1,7 +1,7 @@
-import { findHostsOfPostgres, queryPostgres } from '../postgres.ts'
-import type { Scenario } from '../scenario.ts'
-import type { Stage } from '../stage.ts'
-import { type Circumstance, compareReads } from '../stale-trials.ts'
+import { findHostsOfPostgres, queryPostgres } from '../probes/postgres.ts'
+import type { Stage } from '../runner/context.ts'
+import type { Scenario } from '../runner/scenario.ts'
+import { type Circumstance, compareReads } from '../trials/stale-trials.ts'
 
 /** A standby on a network, with work of its own. */
 const BEHIND_MS = 50

@@ -1,7 +1,7 @@
-import type { Host } from '../network.ts'
-import type { Scenario } from '../scenario.ts'
-import type { Stage } from '../stage.ts'
-import { type Circumstance, compareReads } from '../stale-trials.ts'
+import type { Stage } from '../runner/context.ts'
+import type { Host } from '../runner/network.ts'
+import type { Scenario } from '../runner/scenario.ts'
+import { type Circumstance, compareReads } from '../trials/stale-trials.ts'
 
 const LATE: Host = 'mariadb02'
 const LATE_MS = 100

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { mock, test } from 'node:test'
-import { claimSurvived, type Survival } from '../../lab/common-claims.ts'
-import { Lab } from '../../lab/lab.ts'
 import { renderReport } from '../../lab/report/html.ts'
 import { type FaultRecord, type Result, summarize } from '../../lab/report/result.ts'
-import { type RunSettings, Stage } from '../../lab/stage.ts'
+import { type RunSettings, Stage } from '../../lab/runner/context.ts'
+import { Lab } from '../../lab/runner/lab.ts'
+import { claimSurvived, type Survival } from '../../lab/trials/common-checks.ts'
 import type { Line } from '../../lab/workload/history.ts'
 
 const CUSTOMERS = ['c01', 'c02', 'c03', 'c04', 'c05', 'c06']

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
 import { fileURLToPath } from 'node:url'
-import { Lab, readEnvFile } from '../../lab/lab.ts'
-import { isHost, OCTETS } from '../../lab/network.ts'
-import { describeHttps, publishedAt } from '../../lab/published.ts'
+import { Lab, readEnvFile } from '../../lab/runner/lab.ts'
+import { isHost, OCTETS } from '../../lab/runner/network.ts'
+import { describeHttps, publishedAt } from '../../lab/runner/published.ts'
 import { scenarios } from '../../lab/scenarios/index.ts'
 
 const path = (relative: string) => fileURLToPath(new URL(`../../${relative}`, import.meta.url))

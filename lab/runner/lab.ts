@@ -4,13 +4,13 @@ import { createServer } from 'node:net'
 import { dirname, join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
-import { COMPOSE, HEALED, HEALTH_LOOK, SITE_READY } from './budgets.ts'
 import { CommandError, type CommandOptions, docker } from './docker.ts'
 import { DATABASE_VIRTUAL_OCTET, type Host, isHost, OCTETS, WEB_VIRTUAL_OCTET } from './network.ts'
 import { publishedAt } from './published.ts'
+import { COMPOSE, HEALED, HEALTH_LOOK, SITE_READY } from './timeouts.ts'
 import { waitFor } from './waiting.ts'
 
-export const LAB_DIR = dirname(fileURLToPath(import.meta.url))
+export const LAB_DIR = dirname(dirname(fileURLToPath(import.meta.url)))
 export const ROOT_DIR = dirname(LAB_DIR)
 /** What runs once at the start of a scenario, and is no host. */
 const ONCE: ReadonlySet<string> = new Set(['migrate', 'deploy'])

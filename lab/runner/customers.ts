@@ -1,9 +1,9 @@
 import { createWriteStream } from 'node:fs'
 import { createInterface } from 'node:readline'
-import { CUSTOMERS_READY, WORKLOAD_END } from './budgets.ts'
+import type { Heard, Line, WorkloadOptions } from '../workload/history.ts'
 import type { Lab } from './lab.ts'
+import { CUSTOMERS_READY, WORKLOAD_END } from './timeouts.ts'
 import { within } from './waiting.ts'
-import type { Heard, Line, WorkloadOptions } from './workload/history.ts'
 
 /**
  * Starts the workload on the client's machine, and returns when every customer has signed in.

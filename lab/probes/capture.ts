@@ -3,11 +3,11 @@ import { once } from 'node:events'
 import { createWriteStream } from 'node:fs'
 import { basename, dirname } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { CAPTURE_ENDED, CAPTURE_STARTED } from './budgets.ts'
-import { docker } from './docker.ts'
-import type { Lab } from './lab.ts'
-import type { Host } from './network.ts'
-import { within } from './waiting.ts'
+import { docker } from '../runner/docker.ts'
+import type { Lab } from '../runner/lab.ts'
+import type { Host } from '../runner/network.ts'
+import { CAPTURE_ENDED, CAPTURE_STARTED } from '../runner/timeouts.ts'
+import { within } from '../runner/waiting.ts'
 
 /** Packets that are being written to a file, for Wireshark and for a scenario's claims. */
 export interface Capture {

@@ -1,11 +1,11 @@
-import { WRITES_SPREAD } from './budgets.ts'
-import { checkLedger } from './checker/ledger.ts'
-import { checkReads, describeReads } from './checker/reads.ts'
-import { countSpreadLists } from './checker/tally.ts'
-import { readConflicts, subtractConflicts } from './conflicts.ts'
-import type { Host } from './network.ts'
-import { ifReached, type Stage } from './stage.ts'
-import { isWrite } from './workload/history.ts'
+import { checkLedger } from '../checker/ledger.ts'
+import { checkReads, describeReads } from '../checker/reads.ts'
+import { countSpreadLists } from '../checker/tally.ts'
+import { readConflicts, subtractConflicts } from '../probes/conflicts.ts'
+import { ifReached, type Stage } from '../runner/context.ts'
+import type { Host } from '../runner/network.ts'
+import { WRITES_SPREAD } from '../runner/timeouts.ts'
+import { isWrite } from '../workload/history.ts'
 
 const WEBS: readonly Host[] = ['web01', 'web02']
 const NODES: readonly Host[] = ['mariadb01', 'mariadb02']

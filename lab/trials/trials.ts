@@ -1,7 +1,6 @@
-import { WRITES_SPREAD } from './budgets.ts'
-import { type Allowance, describeFailures, mayFail } from './checker/failures.ts'
-import { checkLedger } from './checker/ledger.ts'
-import { checkReads, describeReads } from './checker/reads.ts'
+import { type Allowance, describeFailures, mayFail } from '../checker/failures.ts'
+import { checkLedger } from '../checker/ledger.ts'
+import { checkReads, describeReads } from '../checker/reads.ts'
 import {
   countSessions,
   countSpreadLists,
@@ -9,15 +8,16 @@ import {
   countWrites,
   describeWrites,
   median
-} from './checker/tally.ts'
-import { claimCalm, claimHeard, claimMuchCompared, claimNumbered, claimServedDuring } from './common-claims.ts'
-import type { Fault } from './faults/index.ts'
-import { MachineWatch } from './machine-watch.ts'
-import type { Host } from './network.ts'
-import { isPostgres } from './postgres.ts'
-import type { FaultRecord } from './report/result.ts'
-import type { Stage } from './stage.ts'
-import type { Line } from './workload/history.ts'
+} from '../checker/tally.ts'
+import type { Fault } from '../faults/index.ts'
+import { MachineWatch } from '../probes/machine-watch.ts'
+import { isPostgres } from '../probes/postgres.ts'
+import type { FaultRecord } from '../report/result.ts'
+import type { Stage } from '../runner/context.ts'
+import type { Host } from '../runner/network.ts'
+import { WRITES_SPREAD } from '../runner/timeouts.ts'
+import type { Line } from '../workload/history.ts'
+import { claimCalm, claimHeard, claimMuchCompared, claimNumbered, claimServedDuring } from './common-checks.ts'
 
 /** One row of the table: a fault, repeated while customers shop, and the figures that it is held to. */
 export interface Trial {

@@ -1,9 +1,9 @@
-import { STATE_REACHED } from './budgets.ts'
-import { docker } from './docker.ts'
-import { Lab, LOOK_EVERY_MS } from './lab.ts'
-import type { Host } from './network.ts'
-import { askPostgres, PGPOOLS, POSTGRES_HOSTS, queryPostgres } from './postgres.ts'
-import { ifReached, type Stage } from './stage.ts'
+import { askPostgres, PGPOOLS, POSTGRES_HOSTS, queryPostgres } from '../probes/postgres.ts'
+import { ifReached, type Stage } from '../runner/context.ts'
+import { docker } from '../runner/docker.ts'
+import { Lab, LOOK_EVERY_MS } from '../runner/lab.ts'
+import type { Host } from '../runner/network.ts'
+import { STATE_REACHED } from '../runner/timeouts.ts'
 
 /** The hosts get volumes of their own, so that the scenario's data stays. */
 const SCENARIO = 'first-start'

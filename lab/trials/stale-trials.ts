@@ -1,12 +1,12 @@
-import { WRITES_SPREAD } from './budgets.ts'
-import { checkLedger } from './checker/ledger.ts'
-import { sumMetric } from './checker/metrics.ts'
-import { checkReads, describeReads } from './checker/reads.ts'
-import { countSessions, quantile } from './checker/tally.ts'
-import { claimMuchCompared, claimNumbered } from './common-claims.ts'
-import type { Host } from './network.ts'
-import type { Stage } from './stage.ts'
-import type { Line } from './workload/history.ts'
+import { checkLedger } from '../checker/ledger.ts'
+import { sumMetric } from '../checker/metrics.ts'
+import { checkReads, describeReads } from '../checker/reads.ts'
+import { countSessions, quantile } from '../checker/tally.ts'
+import type { Stage } from '../runner/context.ts'
+import type { Host } from '../runner/network.ts'
+import { WRITES_SPREAD } from '../runner/timeouts.ts'
+import type { Line } from '../workload/history.ts'
+import { claimMuchCompared, claimNumbered } from './common-checks.ts'
 
 /** Off and on alternate, and neither is always first: a machine gets faster and slower as it goes. */
 const ORDER = ['off', 'on', 'on', 'off'] as const

@@ -1,8 +1,8 @@
-import { HEALED, STATE_REACHED } from './budgets.ts'
-import { docker } from './docker.ts'
-import { type Lab, LOOK_EVERY_MS } from './lab.ts'
-import type { Host } from './network.ts'
-import { ifReached, type Stage } from './stage.ts'
+import { ifReached, type Stage } from '../runner/context.ts'
+import { docker } from '../runner/docker.ts'
+import { type Lab, LOOK_EVERY_MS } from '../runner/lab.ts'
+import type { Host } from '../runner/network.ts'
+import { HEALED, STATE_REACHED } from '../runner/timeouts.ts'
 
 export const POSTGRES_HOSTS: readonly Host[] = ['pg01', 'pg02', 'pg03']
 export const PGPOOLS: readonly Host[] = ['pgpool01', 'pgpool02', 'pgpool03']

@@ -1,7 +1,7 @@
-import { COUNTED_KINDS, type NumberedList } from './checker/numbers.ts'
-import type { Host } from './network.ts'
+import { COUNTED_KINDS, type NumberedList } from '../checker/numbers.ts'
+import type { Stage } from '../runner/context.ts'
+import type { Host } from '../runner/network.ts'
 import { findPrimaries, isPostgres, POSTGRES_HOSTS } from './postgres.ts'
-import type { Stage } from './stage.ts'
 
 const COUNTS = ['version', 'changes', 'numbers', 'first', 'last', 'came', 'went', 'items'] as const
 

@@ -1,6 +1,6 @@
-import { sumMetric } from './checker/metrics.ts'
-import type { Host } from './network.ts'
-import type { Stage } from './stage.ts'
+import { sumMetric } from '../checker/metrics.ts'
+import type { Stage } from '../runner/context.ts'
+import type { Host } from '../runner/network.ts'
 
 /** Of two changes that two nodes make to the same row at once, Galera takes one back: what was counted of that, since the hosts' start. */
 export interface Conflicts {

@@ -1,4 +1,4 @@
-import type { Stage } from './stage.ts'
+import type { Stage } from './context.ts'
 
 /** One experiment. Its env file beside it says which hosts take part. */
 export interface Scenario {

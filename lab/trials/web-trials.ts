@@ -11,9 +11,9 @@ import {
   rolling,
   stop,
   stopKeepalived
-} from './faults/index.ts'
-import type { Host } from './network.ts'
-import type { Stage } from './stage.ts'
+} from '../faults/index.ts'
+import type { Stage } from '../runner/context.ts'
+import type { Host } from '../runner/network.ts'
 import type { Trial } from './trials.ts'
 
 /** Whoever holds the address when it is asked. */

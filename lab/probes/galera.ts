@@ -1,6 +1,6 @@
-import { STATE_REACHED } from './budgets.ts'
-import type { Host } from './network.ts'
-import type { Stage } from './stage.ts'
+import type { Stage } from '../runner/context.ts'
+import type { Host } from '../runner/network.ts'
+import { STATE_REACHED } from '../runner/timeouts.ts'
 
 /** What a node's agent says of itself, by name. Empty where it does not answer. */
 export async function readState(stage: Stage, host: Host): Promise<Record<string, string>> {

@@ -1,7 +1,5 @@
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { HEALED, STATE_REACHED } from './budgets.ts'
-import { startCapture } from './capture.ts'
 import {
   type Calm,
   findLongestGap,
@@ -10,17 +8,19 @@ import {
   namesDatabaseNode,
   type Span,
   touches
-} from './checker/gaps.ts'
-import { type Delays, measureHeard } from './checker/heard.ts'
-import { countBy } from './checker/tally.ts'
+} from '../checker/gaps.ts'
+import { type Delays, measureHeard } from '../checker/heard.ts'
+import { countBy } from '../checker/tally.ts'
+import type { Fault } from '../faults/index.ts'
+import { startCapture } from '../probes/capture.ts'
+import { type Claim, type ClaimKind, type FaultRecord, type Figure, failsRun, type Table } from '../report/result.ts'
+import type { Heard, Line, WorkloadOptions } from '../workload/history.ts'
+import type { FileLine } from '../workload/storage.ts'
 import { startCustomers } from './customers.ts'
-import type { Fault } from './faults/index.ts'
 import { type Lab, LOOK_EVERY_MS } from './lab.ts'
 import type { Host } from './network.ts'
-import { type Claim, type ClaimKind, type FaultRecord, type Figure, failsRun, type Table } from './report/result.ts'
+import { HEALED, STATE_REACHED } from './timeouts.ts'
 import { waitFor } from './waiting.ts'
-import type { Heard, Line, WorkloadOptions } from './workload/history.ts'
-import type { FileLine } from './workload/storage.ts'
 
 /** A fault that met fewer requests than this proves nothing. */
 export const MIN_REQUESTS_PER_FAULT = 100

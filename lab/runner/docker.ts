@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process'
-import { COMMAND } from './budgets.ts'
+import { COMMAND } from './timeouts.ts'
 
 export interface CommandOptions {
   timeoutMs?: number

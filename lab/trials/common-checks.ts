@@ -1,12 +1,12 @@
-import { type Allowance, describeFailures, mayFail } from './checker/failures.ts'
-import { checkLedger, provesMuch } from './checker/ledger.ts'
-import { checkNumbers } from './checker/numbers.ts'
-import { checkReads, describeReads } from './checker/reads.ts'
-import { countSessions, describeWrites, median } from './checker/tally.ts'
-import { findNodesWithAll, readNumbers } from './numbers.ts'
-import type { FaultRecord } from './report/result.ts'
-import { MIN_REQUESTS_PER_FAULT, type Stage } from './stage.ts'
-import { type Line, listOf } from './workload/history.ts'
+import { type Allowance, describeFailures, mayFail } from '../checker/failures.ts'
+import { checkLedger, provesMuch } from '../checker/ledger.ts'
+import { checkNumbers } from '../checker/numbers.ts'
+import { checkReads, describeReads } from '../checker/reads.ts'
+import { countSessions, describeWrites, median } from '../checker/tally.ts'
+import { findNodesWithAll, readNumbers } from '../probes/change-versions.ts'
+import type { FaultRecord } from '../report/result.ts'
+import { MIN_REQUESTS_PER_FAULT, type Stage } from '../runner/context.ts'
+import { type Line, listOf } from '../workload/history.ts'
 
 /** Of a run that did not come to its end: what a shopper was promised and did not get, if anything, is told all the same. */
 export function claimNothingBroken(stage: Stage): void {

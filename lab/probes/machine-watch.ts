@@ -1,6 +1,6 @@
 import { createInterface } from 'node:readline'
-import type { Lab } from './lab.ts'
-import type { Standstill } from './workload/machine.ts'
+import type { Lab } from '../runner/lab.ts'
+import type { Standstill } from '../workload/machine.ts'
 
 /**
  * Watches the one machine under all the lab's hosts while they are broken: what a shopper waited is only as good as the disk

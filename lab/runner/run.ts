@@ -1,12 +1,12 @@
 import { writeFileSync } from 'node:fs'
 import { cpus, totalmem } from 'node:os'
 import { join } from 'node:path'
-import { claimNothingBroken } from './common-claims.ts'
+import { beginReport, HOSTS_LOG, writeReport } from '../report/files.ts'
+import { claimNothingBroken } from '../trials/common-checks.ts'
+import { type RunSettings, Stage } from './context.ts'
 import { listenForInterrupt } from './interrupt.ts'
 import { Lab } from './lab.ts'
-import { beginReport, HOSTS_LOG, writeReport } from './report/files.ts'
 import type { Scenario } from './scenario.ts'
-import { type RunSettings, Stage } from './stage.ts'
 
 export type Outcome = 'passed' | 'failed' | 'promise broken'
 
