@@ -25,7 +25,7 @@ const isOnlyServers = options.includes('--servers')
 /** What is asked for by its name runs whole, as everything does with --all. */
 const isQuick = isFast || !(isAll || isOnlyServers || paths.length > 0)
 /** Folders that only `test:all` runs; what takes long goes into one of them. */
-const SLOW = ['test/browser', 'test/cluster', 'test/long', 'test/release']
+const SLOW = ['test/browser', 'test/cluster', 'test/limits', 'test/release']
 /** But this, so that the pages are seen in a browser each time. */
 const FIRST_PAGES = 'test/browser/first-visit.test.ts'
 const QUICK_SERVERS = ['mariadb', 'postgres', 'haproxy', 'chromium']

@@ -1,6 +1,6 @@
 import { pbkdf2Sync } from 'node:crypto'
+import { newAccount } from './client.ts'
 import type { TestDatabase } from './databases.ts'
-import { newAccount } from './visitors.ts'
 
 /** The number of the account with this e-mail. */
 export const idOf = async (database: TestDatabase, email: string) => {

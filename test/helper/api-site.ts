@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { documentOf, Program, tokenFor } from './api.ts'
+import { signedIn } from './client.ts'
 import type { Engine } from './engines.ts'
 import type { Reply } from './requests.ts'
 import type { Scope } from './scope.ts'
 import { sharedSite } from './servers.ts'
-import { signedIn } from './visitors.ts'
 
 export interface ApiPicture {
   id: string

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
+import { additionForm, assertKept, type Client } from './client.ts'
 import { visibleText } from './html.ts'
-import { eventually } from './patience.ts'
 import { type Reply, request } from './requests.ts'
 import type { TestServer } from './servers.ts'
-import { additionForm, assertKept, type Client } from './visitors.ts'
+import { eventually } from './timeouts.ts'
 
 const english = { 'accept-language': 'en' }
 

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { eventually } from './patience.ts'
 import { freePort } from './ports.ts'
 import { startProxy } from './proxy-process.ts'
 import { request } from './requests.ts'
 import { type Scope, tempFolder } from './scope.ts'
+import { eventually } from './timeouts.ts'
 
 export interface Haproxy {
   url: string

@@ -5,11 +5,11 @@ import type { FastifyInstance } from 'fastify'
 import './light-hashes.mjs'
 import { freshDatabase, type TestDatabase } from './databases.ts'
 import type { Engine } from './engines.ts'
-import { eventually, withinMs } from './patience.ts'
 import { type Env, root, serverEnv } from './processes.ts'
 import { request } from './requests.ts'
 import { defer, type Scope } from './scope.ts'
 import type { TestServer } from './servers.ts'
+import { eventually, withinMs } from './timeouts.ts'
 
 type Built = typeof import('../../src/server.ts') & typeof import('../../src/config/config.ts')
 

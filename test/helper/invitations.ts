@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
+import { type Account, Client, newAccount } from './client.ts'
 import { visibleText } from './html.ts'
 import type { Scope } from './scope.ts'
-import { type Account, Client, newAccount } from './visitors.ts'
 
 /** Somebody of this name who has just signed up. */
 export async function signedInAs(

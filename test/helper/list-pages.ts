@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
+import type { Client } from './client.ts'
 import { visibleText } from './html.ts'
 import type { Site } from './servers.ts'
-import type { Client } from './visitors.ts'
 
 interface ListJson {
   id: number

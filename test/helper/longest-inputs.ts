@@ -195,7 +195,7 @@ export async function forEachLongestInput(
       await attack(`POST ${url} ${name}`, async input => {
         if (!isOpen && !member.cookies.has(sessionCookie)) member = await signedIn(t, site)
         const sender = isOpen ? visitor : member
-        // The text of an import is a file, with limits of its own: test/formats/limits.test.ts.
+        // The text of an import is a file, with limits of its own: test/unit/formats/limits.test.ts.
         if (config.holdsFile && name !== 'text') {
           const { type, body } = formWith(
             { csrf_token: sender.csrf() ?? '', text: 'sal', [name]: fill(input, BODY_BYTES, String) },

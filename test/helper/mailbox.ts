@@ -5,11 +5,11 @@ import { SMTPServer } from 'smtp-server'
 import { freshDatabase, type TestDatabase } from './databases.ts'
 import type { Engine } from './engines.ts'
 import { isFast } from './fast.ts'
-import { eventually } from './patience.ts'
 import { freePort } from './ports.ts'
 import type { Env } from './processes.ts'
 import { defer, type Scope, suiteScope } from './scope.ts'
 import { type Site, startServer } from './servers.ts'
+import { eventually } from './timeouts.ts'
 
 export interface ReceivedMail {
   /** As the mail server was told. */

@@ -3,9 +3,9 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import type { AddressInfo } from 'node:net'
 import { text } from 'node:stream/consumers'
 import { Provider } from 'oidc-provider'
+import { Client } from './client.ts'
 import type { Env } from './processes.ts'
 import { defer, type Scope } from './scope.ts'
-import { Client } from './visitors.ts'
 
 /** Where the site under test says that it is, unless a browser really goes there. */
 const SITE = 'https://lista.example'

@@ -2,12 +2,12 @@ import assert from 'node:assert/strict'
 import type { Program } from './api.ts'
 import { addedIn, sendPicture } from './api-pictures.ts'
 import { apiSite, itemIn, listIn } from './api-site.ts'
+import type { Client } from './client.ts'
 import type { Engine } from './engines.ts'
 import { folderOfFiles } from './pictures.ts'
 import type { Reply } from './requests.ts'
 import type { Scope } from './scope.ts'
 import { photo } from './uploads.ts'
-import type { Client } from './visitors.ts'
 
 /** An account with a browser and an API client. */
 export interface Person {

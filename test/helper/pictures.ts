@@ -4,13 +4,13 @@ import { mkdtempSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { type Client, signedIn } from './client.ts'
 import type { Engine } from './engines.ts'
 import { visibleText } from './html.ts'
 import type { Reply } from './requests.ts'
 import type { Scope } from './scope.ts'
 import { sharedSite } from './servers.ts'
 import { formWith, type SentFile } from './uploads.ts'
-import { type Client, signedIn } from './visitors.ts'
 
 /** The form of the page of an item's pictures, sent as a browser without scripts does. */
 export async function sendPhoto(

@@ -4,7 +4,7 @@ import { once } from 'node:events'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { isFast } from './fast.ts'
-import { patiently, withinMs } from './patience.ts'
+import { patiently, withinMs } from './timeouts.ts'
 
 export const root = fileURLToPath(new URL('../..', import.meta.url))
 export const cliFile = join(root, 'dist/cli.js')

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import net from 'node:net'
-import { eventually, withinMs } from './patience.ts'
 import { track } from './processes.ts'
 import { defer, type Scope } from './scope.ts'
+import { eventually, withinMs } from './timeouts.ts'
 
 const accepts = async (port: number): Promise<void> => {
   const socket = net.connect(port, '127.0.0.1')

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
 import { assertProblem, type Program } from './api.ts'
+import { type Account, additionForm, assertKept, Client, newAccount } from './client.ts'
 import { visibleText } from './html.ts'
-import { eventually } from './patience.ts'
 import { request } from './requests.ts'
 import type { Scope } from './scope.ts'
 import type { TestServer } from './servers.ts'
-import { type Account, additionForm, assertKept, Client, newAccount } from './visitors.ts'
+import { eventually } from './timeouts.ts'
 
 const english = { 'accept-language': 'en' }
 

@@ -18,7 +18,7 @@ export async function otherRelease(
 ): Promise<string> {
   const folder = await tempFolder(t)
   for (const copied of ['dist', 'migrations']) await cp(join(root, copied), join(folder, copied), { recursive: true })
-  for (const shared of ['node_modules', 'views', 'lists']) await symlink(join(root, shared), join(folder, shared))
+  for (const shared of ['node_modules', 'views', 'resources']) await symlink(join(root, shared), join(folder, shared))
   const about = JSON.parse(await readFile(join(root, 'package.json'), 'utf8'))
   await writeFile(join(folder, 'package.json'), JSON.stringify({ ...about, version }))
   for (const [name, text] of Object.entries(migrations)) {

@@ -1,6 +1,6 @@
 import http from 'node:http'
 import https from 'node:https'
-import { withinMs } from './patience.ts'
+import { withinMs } from './timeouts.ts'
 
 export interface Reply {
   status: number

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { readForms } from '../../lab/workload/forms.ts'
+import { type Client, signedIn } from './client.ts'
 import { type Attributes, findTags, visibleText } from './html.ts'
 import type { Scope } from './scope.ts'
 import type { Site } from './servers.ts'
-import { type Client, signedIn } from './visitors.ts'
 
 export interface Row {
   id: number

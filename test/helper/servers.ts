@@ -6,11 +6,11 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { freshDatabase, type TestDatabase } from './databases.ts'
 import type { Engine } from './engines.ts'
 import { isFast } from './fast.ts'
-import { eventually, withinMs } from './patience.ts'
 import { freePort } from './ports.ts'
 import { childEnv, cliFile, type Env, root, serverEnv, track } from './processes.ts'
 import { request } from './requests.ts'
 import { defer, isOfSuite, type Scope, suiteScope } from './scope.ts'
+import { eventually, withinMs } from './timeouts.ts'
 
 export interface TestServer {
   url: string

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import http from 'node:http'
-import { eventually } from './patience.ts'
+import { additionForm, type Client } from './client.ts'
 import { request } from './requests.ts'
-import { additionForm, type Client } from './visitors.ts'
+import { eventually } from './timeouts.ts'
 
 /**
  * Adds "Sent slowly" with a request that is in flight while `interrupt` ends the server: the rest of it is sent when

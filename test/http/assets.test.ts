@@ -26,7 +26,7 @@ async function buildNextRelease(t: Scope): Promise<string> {
   for (const name of [
     'dist',
     'views',
-    'lists',
+    'resources',
     'migrations',
     'package.json',
     'tsconfig.json',

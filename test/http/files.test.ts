@@ -71,7 +71,7 @@ describe('lists as files', () => {
 
   test('each sheet of a workbook is a list, also after its text was on the page', async t => {
     const client = await signedIn(t, site.server)
-    const bytes = readFileSync(join(root, 'test/formats/files/workbook.xlsx'))
+    const bytes = readFileSync(join(root, 'test/unit/formats/files/workbook.xlsx'))
     const preview = await send(client, { file: { bytes, name: 'compras.xlsx' } })
     const [, text = ''] = /<textarea[^>]*name="text"[^>]*>([^<]*)</.exec(preview.text) ?? []
     assert.match(text, /Laranjas[\s\S]*Festa[\s\S]*Balões/)

@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { searchRules } from '../../src/lists/search/service.ts'
 import { shopRules } from '../../src/lists/shops/service.ts'
 import { deleteOverdue } from '../../src/store/delete-expired.ts'
-import { family } from '../helper/families.ts'
+import { family } from '../helper/list-fixtures.ts'
 import { forEachEngine } from '../helper.ts'
 
 forEachEngine('work on much data', engine => {

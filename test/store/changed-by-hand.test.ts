@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { searchRules } from '../../src/lists/search/service.ts'
 import { ofAccount } from '../../src/store/tables.ts'
-import { family, thing, versionOf } from '../helper/families.ts'
+import { family, thing, versionOf } from '../helper/list-fixtures.ts'
 import { forEachEngine } from '../helper.ts'
 
 /** As who follows the guide does in phpMyAdmin: the guide's column alone, on rows that have thousandths beside it. */

@@ -4,7 +4,7 @@ import type { ListAccess, MemberRole } from '../../src/lists/access.ts'
 import type { ListChange } from '../../src/lists/changes/change-log.ts'
 import { cartRules } from '../../src/lists/items/service.ts'
 import { sharingRules } from '../../src/lists/sharing/service.ts'
-import { family, thing } from '../helper/families.ts'
+import { family, thing } from '../helper/list-fixtures.ts'
 import { forEachEngine, sessionSecret } from '../helper.ts'
 
 forEachEngine('a guest', engine => {

@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { importRules } from '../../src/lists/import-export/service.ts'
 import type { FileItem, FileList } from '../../src/lists/import-export/types.ts'
 import { MAX_LISTS } from '../../src/lists/limits.ts'
-import { family } from '../helper/families.ts'
+import { family } from '../helper/list-fixtures.ts'
 import { forEachEngine } from '../helper.ts'
 
 const item = (type: string, some: Partial<FileItem> = {}): FileItem => ({

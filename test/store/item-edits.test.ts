@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { family, thing, versionOf } from '../helper/families.ts'
+import { family, thing, versionOf } from '../helper/list-fixtures.ts'
 import { forEachEngine } from '../helper.ts'
 
 forEachEngine('editing', engine => {

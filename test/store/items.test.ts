@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { type ListAccess, ownList } from '../../src/lists/access.ts'
-import { family, thing } from '../helper/families.ts'
+import { family, thing } from '../helper/list-fixtures.ts'
 import { content, forEachEngine } from '../helper.ts'
 
 forEachEngine('what is done to items', engine => {

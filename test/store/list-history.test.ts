@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { ownList } from '../../src/lists/access.ts'
-import { family, thing, versionOf } from '../helper/families.ts'
+import { family, thing, versionOf } from '../helper/list-fixtures.ts'
 import { forEachEngine } from '../helper.ts'
 
 forEachEngine('what is taken back', engine => {

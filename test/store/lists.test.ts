@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { ownList } from '../../src/lists/access.ts'
 import { MAX_LISTS } from '../../src/lists/limits.ts'
 import { listRules } from '../../src/lists/service.ts'
-import { family, thing, versionOf } from '../helper/families.ts'
+import { family, thing, versionOf } from '../helper/list-fixtures.ts'
 import { cases, forEachEngine } from '../helper.ts'
 
 forEachEngine('lists', engine => {

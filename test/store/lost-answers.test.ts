@@ -4,7 +4,7 @@ import { ownList } from '../../src/lists/access.ts'
 import { historyRules } from '../../src/lists/history/service.ts'
 import { cartRules } from '../../src/lists/items/service.ts'
 import { listRules } from '../../src/lists/service.ts'
-import { thing, versionOf } from '../helper/families.ts'
+import { thing, versionOf } from '../helper/list-fixtures.ts'
 import { oneStore } from '../helper/one-store.ts'
 import { forEachEngine, freshDatabase, tcpProxy } from '../helper.ts'
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { before, test } from 'node:test'
 import { type ListAccess, ownList } from '../../src/lists/access.ts'
-import { family, thing, versionOf } from '../helper/families.ts'
+import { family, thing, versionOf } from '../helper/list-fixtures.ts'
 import { cases, forEachEngine } from '../helper.ts'
 
 /** Two devices do something to one item of a list: 2 Leite, the second of which was added a moment ago. */

@@ -8,7 +8,7 @@ import { hashesIn } from '../../src/lists/pictures/hashes.ts'
 import { pictureRules } from '../../src/lists/pictures/service.ts'
 import { sweep } from '../../src/lists/pictures/sweep.ts'
 import { sharingRules } from '../../src/lists/sharing/service.ts'
-import { family, versionOf } from '../helper/families.ts'
+import { family, versionOf } from '../helper/list-fixtures.ts'
 import { cases, filesIn, folderOfFiles, forEachEngine, hashOf, photo, sessionSecret } from '../helper.ts'
 
 const DAY_MS = 24 * 60 * 60_000

@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import type { ListAccess } from '../../src/lists/access.ts'
 import { sharingRules } from '../../src/lists/sharing/service.ts'
 import { prune } from '../../src/pruning.ts'
-import { family } from '../helper/families.ts'
+import { family } from '../helper/list-fixtures.ts'
 import { forEachEngine, sessionSecret } from '../helper.ts'
 
 const DAY_MS = 24 * 60 * 60_000

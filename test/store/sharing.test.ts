@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { type ListAccess, ownList } from '../../src/lists/access.ts'
 import { handOverRules } from '../../src/lists/sharing/hand-over.ts'
 import { sharingRules } from '../../src/lists/sharing/service.ts'
-import { family, thing, versionOf } from '../helper/families.ts'
+import { family, thing, versionOf } from '../helper/list-fixtures.ts'
 import { forEachEngine, sessionSecret } from '../helper.ts'
 
 forEachEngine('a shared list', engine => {

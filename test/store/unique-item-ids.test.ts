@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { migrate } from '../../src/store/migrations/migrate.ts'
-import { family, thing } from '../helper/families.ts'
+import { family, thing } from '../helper/list-fixtures.ts'
 import { forEachEngine } from '../helper.ts'
 
 forEachEngine('migration 0018', engine => {

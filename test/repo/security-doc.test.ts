@@ -1,0 +1,132 @@
+import assert from 'node:assert/strict'
+import { existsSync, readFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { describe, test } from 'node:test'
+import { root } from '../helper.ts'
+
+const file = join(root, 'docs/security.md')
+const text = readFileSync(file, 'utf8')
+
+/** Requirements of levels 1 and 2 in ASVS 5.0.0, by section; sections that only have some of level 3 lack the others. */
+const SECTIONS: Record<string, number> = {
+  '1.1': 2,
+  '1.2': 9,
+  '1.3': 11,
+  '1.4': 3,
+  '1.5': 2,
+  '2.1': 3,
+  '2.2': 3,
+  '2.3': 4,
+  '2.4': 1,
+  '3.2': 2,
+  '3.3': 4,
+  '3.4': 6,
+  '3.5': 5,
+  '3.7': 2,
+  '4.1': 3,
+  '4.2': 1,
+  '4.3': 2,
+  '4.4': 4,
+  '5.1': 1,
+  '5.2': 3,
+  '5.3': 2,
+  '5.4': 3,
+  '6.1': 3,
+  '6.2': 12,
+  '6.3': 4,
+  '6.4': 4,
+  '6.5': 5,
+  '6.6': 3,
+  '6.8': 4,
+  '7.1': 3,
+  '7.2': 4,
+  '7.3': 2,
+  '7.4': 5,
+  '7.5': 2,
+  '7.6': 2,
+  '8.1': 2,
+  '8.2': 3,
+  '8.3': 1,
+  '8.4': 1,
+  '9.1': 3,
+  '9.2': 4,
+  '10.1': 2,
+  '10.2': 2,
+  '10.3': 4,
+  '10.4': 11,
+  '10.5': 5,
+  '10.6': 2,
+  '10.7': 3,
+  '11.1': 2,
+  '11.2': 3,
+  '11.3': 3,
+  '11.4': 4,
+  '11.5': 1,
+  '11.6': 1,
+  '12.1': 3,
+  '12.2': 2,
+  '12.3': 4,
+  '13.1': 1,
+  '13.2': 5,
+  '13.3': 2,
+  '13.4': 5,
+  '14.1': 2,
+  '14.2': 4,
+  '14.3': 3,
+  '15.1': 3,
+  '15.2': 3,
+  '15.3': 7,
+  '16.1': 1,
+  '16.2': 5,
+  '16.3': 4,
+  '16.4': 3,
+  '16.5': 3,
+  '17.1': 1,
+  '17.2': 4,
+  '17.3': 2
+}
+
+/** A row may answer several in turn: `6.5.1–5`. */
+const rows = [...text.matchAll(/^\| (\d+\.\d+)\.(\d+)(?:–(\d+))? \| (.+?) \| (.+?) \| (.*?) ?\|$/gm)].flatMap(
+  ([, section = '', first = '', last = first, what = '', met = '', why = '']) =>
+    Array.from({ length: Number(last) - Number(first) + 1 }, (_, n) => {
+      return { id: `${section}.${Number(first) + n}`, what, met, why }
+    })
+)
+
+describe('docs/security.md', () => {
+  test('answers each requirement once', () => {
+    const expected = Object.entries(SECTIONS).flatMap(([section, count]) =>
+      Array.from({ length: count }, (_, n) => `${section}.${n + 1}`)
+    )
+    assert.deepEqual(
+      rows.map(({ id }) => id),
+      expected
+    )
+  })
+
+  test('counts its answers right, and says of each no what will change it, or why it is so', () => {
+    const count = (met: string) => rows.filter(row => row.met === met).length
+    const [yes, operator, no, none] = ['yes', 'operator', 'no', 'n/a'].map(count) as [number, number, number, number]
+    assert.ok(text.includes(`${yes} yes, ${operator} by the operator, ${no} no, ${none} not applicable.`))
+    assert.equal(yes + operator + no + none, rows.length)
+    for (const { id, met, why } of rows) if (met === 'no') assert.match(why, /^(later|on purpose): /, id)
+  })
+
+  test('names only files and headings that are there', () => {
+    const headings = [...text.matchAll(/^#+ (.+)$/gm)].map(([, title = '']) =>
+      title
+        .toLowerCase()
+        .replace(/[^\w -]/g, '')
+        .replaceAll(' ', '-')
+    )
+    for (const [, target = ''] of text.matchAll(/\]\(([^)]+)\)/g)) {
+      const [path = '', heading] = target.split('#')
+      if (path !== '') assert.ok(existsSync(join(dirname(file), path)), target)
+      else assert.ok(headings.includes(String(heading)), target)
+    }
+    for (const [, path = ''] of text.matchAll(/`((?:src|test|docs|lab)\/[\w./-]+)`/g)) {
+      assert.ok(existsSync(join(root, path)), path)
+    }
+  })
+})

@@ -1,0 +1,100 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { waitAfter } from '../../../src/accounts/login/throttle.ts'
+import { getMailboxKey } from '../../../src/mail/mailbox-key.ts'
+import type { MailRow } from '../../../src/mail/queries.ts'
+import { mergeRepeats, reserveSlot } from '../../../src/mail/rate-limit.ts'
+import { newKey } from '../../../src/shared/crypto.ts'
+import type { MailKind } from '../../../src/store/tables.ts'
+import { twoStores } from '../../helper/two-stores.ts'
+import { forEachEngine } from '../../helper.ts'
+
+const HOUR_MS = 60 * 60_000
+
+test('all aliases of a mailbox have one key, which is not that of its canonical address', () => {
+  for (const [canonical, ...aliases] of [
+    ['ana@example.org', 'ana+1@example.org', 'ANA+a+b@Example.org', 'ana@example.org.', 'ana@ｅxample.org'],
+    ['ana@example.org', 'ana+@example.org', '<<ana@example.org>', '"a\\na"@example.org', 'ana@example.org(1)'],
+    ['anasilva@gmail.com', 'ana.silva@gmail.com', 'a.nasilva+1@googlemail.com'],
+    ['ana@maçã.example', 'ana+1@maçã.example', 'ana@xn--ma-tiap.example']
+  ] as const) {
+    const keys = new Set(aliases.map(getMailboxKey))
+    assert.deepEqual([...keys], [`alias of ${canonical}`])
+    assert.equal(getMailboxKey(canonical.toUpperCase()), canonical)
+  }
+})
+
+test('dots distinguish mailboxes outside Gmail', () => {
+  assert.equal(getMailboxKey('ana.silva@example.org'), 'ana.silva@example.org')
+})
+
+forEachEngine('the mail limit', engine => {
+  const two = twoStores(engine)
+  const reserve = (address: string, kind: MailKind = 'password', id = newKey(), server: 0 | 1 = 0) =>
+    reserveSlot(two.stores[server], two.works[server], { id, kind }, address)
+  /** Tries `count` new mails at once, on both servers, and returns how many got a slot. */
+  const reserveMany = async (count: number, address: string, kind: MailKind = 'password') => {
+    const results = await Promise.all(
+      Array.from({ length: count }, (_, n) => reserve(address, kind, newKey(), n % 2 === 0 ? 0 : 1))
+    )
+    return results.filter(result => result === 'reserved').length
+  }
+  const shiftSlots = (ms: number) => two.database.query(`update login_failures set failed_at = failed_at + ${ms}`)
+
+  test('admits exactly three concurrent notices, and three more after an hour', async () => {
+    assert.equal(await reserveMany(10, 'ana@example.org'), 3)
+    await shiftSlots(-HOUR_MS / 2)
+    assert.equal(await reserveMany(10, 'ana@example.org'), 0)
+    await shiftSlots(-HOUR_MS / 2)
+    assert.equal(await reserveMany(10, 'ana@example.org'), 3)
+  })
+
+  test('admits every reset link that the throttle allows in an hour, after any number of notices', async () => {
+    for (const kind of ['password', 'email', 'formerEmail'] as const) await reserveMany(5, 'bia@example.org', kind)
+    const requests: number[] = []
+    for (let now = 0; now < HOUR_MS; now += waitAfter(requests, { free: 5 }, now)) requests.unshift(now)
+    assert.equal(await reserveMany(20, 'bia@example.org', 'reset'), requests.length)
+  })
+
+  test('counts a retried mail once', async () => {
+    const id = newKey()
+    for (let n = 0; n < 4; n++) assert.equal(await reserve('cid@example.org', 'password', id), 'reserved')
+    assert.equal(await reserveMany(5, 'cid@example.org'), 2)
+    assert.equal(await reserve('cid@example.org', 'password', id), 'reserved')
+  })
+
+  test('ignores slots that a wrong clock dated far ahead', async () => {
+    await reserveMany(3, 'dan@example.org')
+    await shiftSlots(24 * HOUR_MS)
+    assert.equal(await reserveMany(5, 'dan@example.org'), 3)
+  })
+
+  test('merges only untried mails of the same account, kind and address, into the newest', async () => {
+    const [[store], [db]] = [two.stores, two.works]
+    const base = {
+      accountId: 1,
+      kind: 'password',
+      language: 'pt',
+      address: 'eva@example.org',
+      queuedAt: 1,
+      dueAt: 0,
+      tries: 0
+    } as const
+    const claimed: MailRow = { ...base, id: 'claimed', queuedAt: 2, tries: 1 }
+    const merged: MailRow[] = [claimed, { ...base, id: 'older', address: 'EVA@example.org' }]
+    const kept: MailRow[] = [
+      { ...base, id: 'newest', queuedAt: 3 },
+      { ...base, id: 'other-account', accountId: 2 },
+      { ...base, id: 'other-address', address: 'éva@example.org' },
+      { ...base, id: 'other-kind', kind: 'email' },
+      { ...base, id: 'retried', tries: 1 }
+    ]
+    for (const mail of [...merged, ...kept]) await store.mails.add(db, mail)
+    await mergeRepeats(store, db, claimed)
+    const left = await store.mails.due(db, 0, 10)
+    assert.deepEqual(
+      left.map(({ id }) => id).sort(),
+      kept.map(({ id }) => id)
+    )
+  })
+})

@@ -1,0 +1,269 @@
+import assert from 'node:assert/strict'
+import { X509Certificate } from 'node:crypto'
+import { writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { describe, test } from 'node:test'
+import { rootCertificates } from 'node:tls'
+import { readConfig } from '../../../src/config/config.ts'
+import type { ServerDatabase } from '../../../src/config/database-url.ts'
+import { cases } from '../../helper/fast.ts'
+import { fc } from '../../helper/fast-check.ts'
+import { cli, type Env, ownProcess, tempFolder } from '../../helper.ts'
+import { mistakesOf, secret } from './mistakes.ts'
+
+function databaseOf(env: Env): ServerDatabase {
+  const { database } = readConfig({ SESSION_SECRET: secret, ...env })
+  assert.ok(database.engine !== 'sqlite')
+  return database
+}
+
+describe('DB_HOST', () => {
+  test('is understood as the lab guide writes it', () => {
+    const { tls, ...database } = databaseOf({ DB_HOST: 'mysql+pymysql://brun0:toor@192.168.1.250:3306/carrinho' })
+    assert.equal(tls, undefined)
+    assert.deepEqual(database, {
+      engine: 'mysql',
+      host: '192.168.1.250',
+      port: 3306,
+      user: 'brun0',
+      password: 'toor',
+      name: 'carrinho'
+    })
+  })
+
+  test('may be a bare host or address, and takes the rest from its own variables', () => {
+    const rest = { DB_USER: 'ana', DB_PW: 'p@ss:w/rd#1' }
+    for (const host of ['db', 'db.example.org', '192.168.1.250', '::1', '[::1]', 'db_1']) {
+      const database = databaseOf({ DB_HOST: host, ...rest })
+      assert.equal(database.host, host.replace(/[[\]]/g, ''))
+      assert.equal(database.engine, 'mysql')
+      assert.equal(database.port, 3306)
+      assert.equal(database.name, 'carrinho')
+      assert.equal(database.password, rest.DB_PW)
+    }
+    const postgres = databaseOf({ DB_HOST: 'db', ...rest, DB_ENGINE: 'postgresql', DB_NAME: 'lista' })
+    assert.equal(postgres.engine, 'postgres')
+    assert.equal(postgres.port, 5432)
+    assert.equal(postgres.name, 'lista')
+    assert.equal(databaseOf({ DB_HOST: 'db', ...rest, DB_PORT: '3307' }).port, 3307)
+  })
+
+  test('a password from a file comes with its line break, which is no part of it', () => {
+    const rest = { DB_HOST: 'db', DB_USER: 'ana' }
+    for (const end of ['\n', '\r\n']) assert.equal(databaseOf({ ...rest, DB_PW: ` a b ${end}` }).password, ' a b ')
+  })
+
+  test('a port as Kubernetes has it for a service called db is understood', () => {
+    const rest = { DB_HOST: 'db', DB_USER: 'ana', DB_PW: 'x' }
+    assert.equal(databaseOf({ ...rest, DB_PORT: 'tcp://10.96.0.10:3307' }).port, 3307)
+    assert.equal(databaseOf({ ...rest, DB_PORT: 'tcp://[fd00::a]:3307' }).port, 3307)
+    assert.equal(mistakesOf({ ...rest, SESSION_SECRET: secret, DB_PORT: 'tcp://10.96.0.10' }).length, 1)
+  })
+
+  test('without what it needs, all that is missing is told', () => {
+    const mistakes = mistakesOf({ DB_HOST: 'db' }).map(line => line.split(':')[0])
+    assert.deepEqual(mistakes.sort(), ['DB_PW', 'DB_USER', 'SESSION_SECRET'])
+  })
+
+  test('an empty value is the embedded database, as in compose files', () => {
+    assert.equal(readConfig({ DB_HOST: '' }).database.engine, 'sqlite')
+  })
+
+  const part = fc.string({ unit: 'grapheme', minLength: 1, maxLength: 20 }).filter(text => text.trim() !== '')
+  const host = fc.oneof(
+    fc.domain(),
+    fc.ipV4(),
+    fc.constantFrom('localhost', 'db', 'haproxy03', 'db_1'),
+    fc.ipV6().map(address => `[${address}]`)
+  )
+  const scheme = fc.constantFrom('mysql', 'mariadb', 'postgres', 'postgresql', 'MySQL', 'POSTGRES')
+  const driver = fc.constantFrom('', '+pymysql', '+mysqldb', '+psycopg2', '+asyncpg')
+
+  test('a database named by dots is not mistaken for a step in a path', () => {
+    for (const name of ['.', '..', '%2e', '%2E%2e']) {
+      assert.equal(databaseOf({ DB_HOST: `mysql://u:p@db/${name}` }).name, decodeURIComponent(name))
+      assert.equal(databaseOf({ DB_HOST: `mysql://u:p@db/${name}?charset=utf8mb4` }).name, decodeURIComponent(name))
+    }
+  })
+
+  test('any user, password and name survive being written as a URL', () => {
+    fc.assert(
+      fc.property(
+        scheme,
+        driver,
+        part,
+        part,
+        host,
+        fc.option(fc.integer({ min: 1, max: 65_535 }), { nil: undefined }),
+        part.filter(name => !name.includes('/')),
+        (scheme, driver, user, password, host, port, name) => {
+          const [u, p, n] = [user, password, name].map(encodeURIComponent)
+          const url = `${scheme}${driver}://${u}:${p}@${host}${port === undefined ? '' : `:${port}`}/${n}`
+          const database = databaseOf({ DB_HOST: url })
+          const engine = scheme.toLowerCase().startsWith('postgres') ? 'postgres' : 'mysql'
+          assert.equal(database.engine, engine)
+          assert.equal(database.user, user)
+          assert.equal(database.password, password)
+          assert.equal(database.port, port ?? (engine === 'mysql' ? 3306 : 5432))
+          assert.equal(database.name, name)
+          if (!host.includes(':')) assert.equal(database.host, host.toLowerCase())
+        }
+      )
+    )
+  })
+
+  test('any text at all is either understood or told in whole lines, never an exception of another kind', () => {
+    const pieces = fc.array(
+      fc.oneof(
+        fc.constantFrom(
+          'mysql',
+          '://',
+          '@',
+          ':',
+          '/',
+          '?',
+          '#',
+          '%',
+          '[',
+          ']',
+          '+',
+          '\\',
+          ' ',
+          '::1',
+          '3306',
+          '%zz',
+          'ssl=1'
+        ),
+        fc.string({ maxLength: 6 })
+      ),
+      { maxLength: 12 }
+    )
+    fc.assert(
+      fc.property(
+        pieces.map(list => list.join('')),
+        DB_HOST => {
+          const mistakes = mistakesOf({ DB_HOST, SESSION_SECRET: secret, DB_USER: 'u', DB_PW: 'p' })
+          for (const line of mistakes) {
+            assert.match(line, /^DB_\w+: /)
+            assert.doesNotMatch(line, /[\r\n]/)
+          }
+        }
+      ),
+      { numRuns: cases(500) }
+    )
+  })
+
+  test('a password in a URL that is wrong, anywhere, is never repeated, nor a part of it', () => {
+    // Each piece can be told from all that a message says by itself.
+    const piece = fc.string({ unit: fc.constantFrom(...'QXZ0123456789'), minLength: 6, maxLength: 12 })
+    const mark = fc.constantFrom(
+      ...'/?#@:%\\[]&=+ \t\n;,!|',
+      '://',
+      '%zz',
+      '?ssl-mode=',
+      '&sslmode=',
+      '?ssl-ca=/',
+      '?charset=',
+      '@db/',
+      '@db?',
+      ':12/',
+      ':99999'
+    )
+    const password = fc.array(fc.tuple(piece, mark), { minLength: 1, maxLength: 4 })
+    const shapes = fc.constantFrom(
+      (p: string) => `mysql://u:${p}@db/x`,
+      (p: string) => `mysql://u:12/${p}@db/x`,
+      (p: string) => `mysql://u@v:12/${p}@db/x`,
+      (p: string) => `mysql://u:${p}@db:0/x`,
+      (p: string) => `mysql://u:${p}@db:70000/x`,
+      (p: string) => `mysql://u:${p}@/x`,
+      (p: string) => `mysql://u:${p}@db/x/y`,
+      (p: string) => `mysql://u:${p}@db/x?ssl-mode=maybe`,
+      (p: string) => `mysql://u:${p}@db/x?${p}`,
+      (p: string) => `mysql://u:${p}@db/x?password=${p}`,
+      (p: string) => `mysql://u:${p}@db/x?${p}=1&sslmode=${p}&ssl-key=/${p}&charset=${p}`,
+      (p: string) => `mysql://u:${p}%@db/x`,
+      (p: string) => `mysql://u:${p}`,
+      (p: string) => `mysql://${p}`,
+      (p: string) => `mysql:///${p}`,
+      (p: string) => `postgres://u:${p}/x`,
+      (p: string) => `redis://u:${p}@db/x`,
+      (p: string) => `mysql//u:${p}@db/x`,
+      (p: string) => `mysql:u:${p}@db/x`,
+      (p: string) => `u:${p}://db/x`,
+      (p: string) => `u:${p}@db`,
+      (p: string) => `mysql+${p}://u:${p}@db/x`,
+      (p: string) => `://u:${p}@db/x`
+    )
+    fc.assert(
+      fc.property(password, shapes, (parts, make) => {
+        const written = parts.map(([text, mark]) => text + mark).join('')
+        const told = mistakesOf({ DB_HOST: make(written), SESSION_SECRET: secret, DB_USER: 'u', DB_PW: 'p' }).join('\n')
+        for (const [text] of parts) assert.ok(!told.includes(text), `${make(written)}\n${told}`)
+      }),
+      { numRuns: cases(3000) }
+    )
+  })
+
+  test('a password that was not escaped is taken whole or refused, never cut short', () => {
+    const piece = fc.string({ unit: fc.constantFrom(...'abcXYZ019/?#@:\\[]&=+ \t!|'), minLength: 1, maxLength: 12 })
+    fc.assert(
+      fc.property(piece, fc.constantFrom('/x', '', '?sslmode=disable', ':3306/x'), (password, end) => {
+        const env = { DB_HOST: `mysql://u:${password}@db${end}`, SESSION_SECRET: secret }
+        if (mistakesOf(env).length > 0) return
+        const database = databaseOf(env)
+        assert.equal(database.password, password)
+        assert.equal(database.host, 'db')
+      }),
+      { numRuns: cases(2000) }
+    )
+  })
+
+  test('a mistake in it is told without the secret by every command', ownProcess, async () => {
+    for (const command of [['serve'], ['migrate'], ['status'], ['user', 'passwd', 'a@b.pt', '--password-stdin']]) {
+      const DB_HOST = 'mysql://u:12/geheim99@db/x'
+      const { code, stdout, stderr } = await cli(command, { DB_HOST, SESSION_SECRET: secret }, 'long enough\n')
+      assert.equal(code, 2, stderr)
+      assert.match(stderr, /^DB_HOST: .*%2F/)
+      assert.ok(!`${stdout}${stderr}`.includes('geheim'), stderr)
+    }
+  })
+
+  test('TLS is asked for by parameters, in the spelling of either engine', async t => {
+    const url = 'mysql://u:p@db/x'
+    const files = { caFile: undefined, certFile: undefined, keyFile: undefined }
+    for (const [queries, isOptional, verify, verifyHost] of [
+      [['ssl-mode=PREFERRED', 'sslmode=prefer', 'sslmode=allow'], true, false, false],
+      [['ssl-mode=REQUIRED', 'ssl_mode=required', 'sslmode=require'], false, false, false],
+      [['ssl-mode=VERIFY_CA', 'sslmode=verify-ca'], false, true, false],
+      [['ssl-mode=VERIFY_IDENTITY', 'ssl_mode=verify-identity', 'sslmode=verify-full', 'ssl=true'], false, true, true]
+    ] as const) {
+      for (const query of queries) {
+        const { tls } = databaseOf({ DB_HOST: `${url}?${query}` })
+        assert.deepEqual(tls, { isOptional, verify, verifyHost, ...files }, query)
+      }
+    }
+    const noCertificate = import.meta.filename
+    for (const query of [
+      '',
+      '?sslmode=disable',
+      '?ssl-mode=DISABLED',
+      '?ssl=false',
+      `?ssl=0&ssl-ca=${noCertificate}`
+    ]) {
+      assert.equal(databaseOf({ DB_HOST: `${url}${query}` }).tls, undefined, query)
+    }
+    const inDer = join(await tempFolder(t), 'ca.der')
+    await writeFile(inDer, new X509Certificate(String(rootCertificates[0])).raw)
+    for (const query of [
+      'ssl-mode=perhaps',
+      'sslrootcert=/nowhere/ca.pem',
+      `sslmode=require&sslcert=${noCertificate}`,
+      `ssl-ca=${noCertificate}`,
+      `ssl-ca=${inDer}`,
+      'verify=1'
+    ]) {
+      assert.equal(mistakesOf({ DB_HOST: `${url}?${query}`, SESSION_SECRET: secret }).length, 1, query)
+    }
+  })
+})

@@ -1,0 +1,209 @@
+import assert from 'node:assert/strict'
+import { mkdir, readdir, stat } from 'node:fs/promises'
+import { join } from 'node:path'
+import { describe, test } from 'node:test'
+import { type Config, readConfig } from '../../../src/config/config.ts'
+import { cli, type Env, eventually, freePort, ownProcess, request, startServer, tempFolder } from '../../helper.ts'
+import { mistakesOf, secret } from './mistakes.ts'
+
+describe('a wrong value', () => {
+  test('ends the start with 2 and one line per mistake, naming the variable', ownProcess, async t => {
+    const DATA_DIR = await tempFolder(t)
+    const wrong = {
+      DATA_DIR,
+      PORT: '70000',
+      HOST: 'not a host',
+      DRAIN_MS: '-1',
+      LOG_LEVEL: 'loud',
+      SIGNUP: 'maybe',
+      SERVER_NAME: 'web 01',
+      SERVER_ROUTE: 'a b',
+      TRUST_PROXY: '10.0.0.0/33',
+      SESSION_SECRET: 'short'
+    }
+    const { code, stdout, stderr } = await cli(['serve'], wrong)
+    assert.equal(code, 2)
+    assert.equal(stdout, '')
+    const lines = stderr.trim().split('\n')
+    const { DATA_DIR: _, ...named } = wrong
+    for (const name of Object.keys(named)) {
+      assert.equal(lines.filter(line => line.includes(`${name}:`)).length, 1, `${name} in:\n${stderr}`)
+    }
+    assert.equal(lines.length, Object.keys(named).length, stderr)
+    assert.match(stderr, /70000/)
+    assert.ok(!lines.some(line => line.includes('short') && !line.includes('too short')))
+    assert.deepEqual(await readdir(DATA_DIR), [], 'nothing was made')
+  })
+
+  test('of each variable names it, and a right one does not', () => {
+    for (const [name, wrong, right] of [
+      ['PORT', ['x', '-1', '65536', '1.5', '0x50'], ['0', '5000', '65535']],
+      ['HOST', ['a b', '/tmp/s', 'http://x'], ['0.0.0.0', '::', 'localhost', '127.0.0.1']],
+      ['DRAIN_MS', ['soon', '3s', '-5'], ['0', '3000']],
+      ['SIGNUP', ['yes', 'true'], ['open', 'closed']],
+      ['HSTS', ['yes', '1', 'preload'], ['on', 'off', 'subdomains']],
+      ['SIGNUP_LIMIT', ['0', '-1', '10001', 'many'], ['1', '100', '10000']],
+      ['API_LIMIT', ['0', '-1', '1000001', 'many'], ['1', '600', '1000000']],
+      ['WRITE_LIMIT', ['0', '-1', '1000001', 'many'], ['1', '1200', '1000000']],
+      ['LOGIN_LIMIT', ['0', '-1', '10001', 'many'], ['1', '50', '10000']],
+      ['CLUSTER_PAGE', ['yes', '0', 'open'], ['on', 'off', 'OFF']],
+      ['SERVER_LINE', ['yes', '1'], ['on', 'off']],
+      ['LOG_LEVEL', ['verbose'], ['trace', 'silent', 'info']],
+      [
+        'TRUST_PROXY',
+        ['all', '10.0.0.0/99', '0.0.0.0/0', '::/0', 'true', '1.2.3', 'my-balancer'],
+        ['10.0.0.1', '10.0.0.0/8, ::1', 'loopback']
+      ],
+      ['SERVER_NAME', ['web 01', 'a\r\nb', 'x'.repeat(65), 'ção'], ['web01', 'web-01.example']],
+      ['SERVER_ROUTE', ['a.b', 'a;b'], ['web01']],
+      [
+        'METRICS_TOKEN',
+        ['short', 'with a space in it', 'com acentuação e tudo', `${secret},${secret}`],
+        [secret, `${secret}==`]
+      ],
+      ['CLIENT_HEADERS_MS', ['0', '10s'], ['10000']],
+      ['CLIENT_REQUEST_MS', ['0', '-1'], ['30000']],
+      ['CLIENT_READ_MS', ['0', 'never'], ['120000']],
+      ['SESSION_SECRET', ['short', `${secret},`, `${secret},x`], [secret, `${secret}, ${secret}2`]]
+    ] as const) {
+      for (const value of wrong) {
+        const mistakes = mistakesOf({ [name]: value })
+        assert.equal(mistakes.length, 1, `${name}=${JSON.stringify(value)}: ${mistakes}`)
+        assert.ok(mistakes[0]?.startsWith(`${name}: `), mistakes[0])
+        assert.ok(!mistakes[0]?.includes('\n') && !mistakes[0]?.includes('\r'), 'one line')
+      }
+      for (const value of right) assert.deepEqual(mistakesOf({ [name]: value }), [], `${name}=${value}`)
+    }
+  })
+
+  test('that is wrong for its quotes is told so; where they may be meant, they are a part of it', () => {
+    const given = { DB_HOST: 'db', DB_PORT: '3306', PORT: '5000', DATA_DIR: '/a' }
+    const meant = { DB_USER: 'ana', DB_PW: 'hunter2', SESSION_SECRET: secret }
+    for (const mark of ['"', "'"]) {
+      const inQuotes = (env: object) => Object.fromEntries(Object.entries(env).map(([k, v]) => [k, mark + v + mark]))
+      const mistakes = mistakesOf({ ...inQuotes(given), ...inQuotes(meant) })
+      assert.deepEqual(mistakes.map(line => line.split(':')[0]).sort(), Object.keys(given).sort())
+      for (const line of mistakes) assert.match(line, /^\w+: is in quotes/)
+      // An installation that began so has sessions signed by it.
+      const config = readConfig({ ...given, ...inQuotes(meant) })
+      assert.deepEqual(config.sessionSecrets, [mark + secret + mark])
+    }
+  })
+
+  test('of a folder is one that only a shell would understand, unless a server has kept its data there', async t => {
+    for (const name of ['DATA_DIR', 'FILES_DIR']) {
+      assert.match(
+        mistakesOf({ [name]: '~/carrinho' }).join(),
+        new RegExp(`^${name}: got "~/carrinho", expects a path`)
+      )
+      assert.deepEqual(mistakesOf({ [name]: '/home/ana/my lists' }), [])
+    }
+    const before = process.cwd()
+    process.chdir(await tempFolder(t))
+    t.after(() => process.chdir(before))
+    for (const odd of ['~/data', '"data"']) {
+      await mkdir(odd, { recursive: true })
+      assert.deepEqual(mistakesOf({ DATA_DIR: odd }), [])
+    }
+  })
+
+  test('never shows a secret', () => {
+    const hidden = 'hunter2-very-secret'
+    for (const env of [
+      { SESSION_SECRET: `${hidden},x` },
+      { PUBLIC_URL: `https://ana:${hidden}@lista.example` },
+      { OIDC_ISSUER: `ana:${hidden}@id.example` },
+      { METRICS_TOKEN: `${hidden} ${hidden}` },
+      { DB_HOST: `mysql://ana:${hidden}@db:99999/carrinho`, SESSION_SECRET: secret },
+      { DB_HOST: `nosql://ana:${hidden}@db/carrinho`, SESSION_SECRET: secret },
+      { DB_HOST: `mysql://ana:${hidden}%zz@db/carrinho`, SESSION_SECRET: secret },
+      { DB_HOST: `mysql://ana:${hidden}@/carrinho`, SESSION_SECRET: secret },
+      { DB_HOST: `mysql://ana:${hidden}@db/carrinho?nonsense=1`, SESSION_SECRET: secret },
+      { DB_HOST: `ana:${hidden}@db`, SESSION_SECRET: secret },
+      { DB_HOST: 'db', DB_PW: hidden, SESSION_SECRET: secret },
+      { DB_HOST: `mysql://ana:${hidden}@db/carrinho` }
+    ] as Env[]) {
+      const mistakes = mistakesOf(env)
+      assert.ok(mistakes.length > 0, JSON.stringify(env))
+      assert.ok(!mistakes.join('\n').includes(hidden), mistakes.join('\n'))
+    }
+  })
+
+  test('shows no secret of it where the start ends', ownProcess, async () => {
+    const hidden = 'hunter2-very-secret'
+    const { code, stdout, stderr } = await cli(['serve'], { DB_HOST: `mysql://ana:${hidden}@db:99999/carrinho` })
+    assert.equal(code, 2)
+    assert.ok(!`${stdout}${stderr}`.includes(hidden))
+  })
+
+  test('an address that is none to listen on ends the start with a line, not a stack trace', ownProcess, async t => {
+    const DATA_DIR = await tempFolder(t)
+    // The first wants a zone, the second is of documentation, the third is nobody's.
+    for (const HOST of ['fe80::1', '192.0.2.77', 'carrinho.invalid']) {
+      const { code, stderr } = await cli(['serve'], { DATA_DIR, HOST, PORT: '0' })
+      assert.equal(code, 2, stderr)
+      assert.match(stderr, /^HOST: .+\n$/)
+    }
+  })
+
+  test('a port in use ends the start with a line, not a stack trace', ownProcess, async t => {
+    const folder = await tempFolder(t)
+    const first = await startServer(t, { DATA_DIR: join(folder, 'a') })
+    const second = await cli(['serve'], { DATA_DIR: join(folder, 'b'), HOST: '127.0.0.1', PORT: String(first.port) })
+    assert.ok(second.code !== 0 && second.code !== null)
+    assert.match(`${second.stdout}${second.stderr}`, new RegExp(String(first.port)))
+    assert.doesNotMatch(second.stderr, /^\s+at /m)
+  })
+})
+
+describe('without any variable', () => {
+  test('it is embedded, open, and listens on 5000 on every address', () => {
+    const config = readConfig({})
+    const shown: Partial<Config> = {
+      host: config.host,
+      port: config.port,
+      signup: config.signup,
+      clusterPage: config.clusterPage,
+      serverLine: config.serverLine,
+      drainMs: config.drainMs,
+      logLevel: config.logLevel,
+      trustProxy: config.trustProxy,
+      clientLimits: config.clientLimits,
+      metricsToken: config.metricsToken
+    }
+    assert.deepEqual(shown, {
+      host: '0.0.0.0',
+      port: 5000,
+      signup: 'open',
+      clusterPage: true,
+      serverLine: false,
+      drainMs: 3000,
+      logLevel: 'info',
+      trustProxy: [],
+      clientLimits: { headersMs: 10_000, requestMs: 30_000, readMs: 120_000 },
+      metricsToken: undefined
+    })
+    assert.equal(config.database.engine, 'sqlite')
+  })
+
+  test(
+    'the address is printed, and the data folder and its secret are made for the owner only',
+    ownProcess,
+    async t => {
+      const folder = join(await tempFolder(t), 'deep', 'data')
+      const port = await freePort()
+      const server = await startServer(t, { DATA_DIR: folder, PORT: String(port), HOST: '0.0.0.0' })
+      await eventually(() =>
+        assert.ok(
+          server.logs.some(line => line.includes(`http://localhost:${port}`)),
+          server.logs.join('\n')
+        )
+      )
+      assert.equal((await request(server.url)).status, 200)
+      for (const name of await readdir(folder)) {
+        if (/secret/.test(name)) assert.equal((await stat(join(folder, name))).mode & 0o077, 0, name)
+      }
+      assert.equal((await stat(folder)).mode & 0o077, 0)
+    }
+  )
+})

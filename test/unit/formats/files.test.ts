@@ -1,0 +1,81 @@
+import assert from 'node:assert/strict'
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, test } from 'node:test'
+import { decodeFile } from '../../../src/lists/import-export/parsers/decode.ts'
+import { root } from '../../helper.ts'
+import { read, shown, told } from './reading.ts'
+
+const folder = join(root, 'test/unit/formats/files')
+
+const mealie = [': 2 apples (Produce)', ': 1.5 kg potatoes (Produce)', ': 1 milk (Dairy)', ': 1 batteries']
+const tandoor = [': 2 l Milk (Dairy)', ': 1.5 kg Cheese (Dairy)', ': 1 Batteries']
+const koffan = [
+  'Semana: 1 Leite (Lacticínios; meio gordo)',
+  'Semana: 2 kg queijo (Lacticínios) ✓',
+  'Festa: 1 Bolo (Doces; ?)'
+]
+
+/** What is in each file, and what is said of it. */
+const files: Record<string, [items: string[], remarks?: string[]]> = {
+  'excel-portugal.csv': [
+    [
+      'Compras de sábado: 2 Pão de forma @Lidl (Preço: 1,29 €) ✓',
+      'Compras de sábado: 1.5 kg Açúcar',
+      'Compras de sábado: 0.75 Maçãs'
+    ],
+    ['2 file.aside']
+  ],
+  'excel-spain.csv': [[': 6 l Leche @Mercadona (entera, la azul) ✓', ': 1.25 kg Piñones', ': 1500 g Jamón @Mercado']],
+  'excel-england.csv': [
+    [': 2 pints Milk, semi-skimmed @Tesco ✓', ': 1.25 kg Cheddar (the "mature" one)', ': 1500 g Rice @Aldi']
+  ],
+  'excel-unicode.txt': [[': 2 Milk @Target', ': 1.5 lb Apples @Trader Joe’s']],
+  'workbook.xlsx': [
+    [
+      'Compras de sábado: 1.5 kg Laranjas @Mercado (Data: 2026-04-03; Preço: 1.29) ✓',
+      'Compras de sábado: 6 Leite @Lidl (Preço: 0.89)',
+      'Compras de sábado: 1 Pão "de forma"; fatiado',
+      'Compras de sábado: 0.333 kg Arroz',
+      'Compras de sábado: 1 Fórmula',
+      'Festa: 20 Balões'
+    ],
+    ['8 file.rounded']
+  ],
+  'phone.txt': [['Compras: 1 Leite', 'Compras: 2 kg batatas ✓', 'Compras: 1 Pão de forma']],
+  'koffan.csv': [koffan, ['6 file.aside']],
+  'koffan.json': [[...koffan, 'Usuais: 1 Pão (Padaria)']],
+  'kitchenowl.json': [[], ['file.onlyNames']],
+  'mealie.md': [mealie],
+  'mealie.txt': [mealie],
+  'tandoor.csv': [tandoor],
+  'tandoor-table.md': [tandoor],
+  'tandoor.md': [[': 2 l Milk', ': 1.5 kg Cheese', ': 1 Batteries', ': 3 Candles']],
+  'grocy.json': [[': 1 Velas de aniversário'], ['file.onlyNumbers']],
+  'grocy-names.json': [
+    [': 2 Pacotes Leite @Lidl (Lacticínios)', ': 1 Velas de aniversário ✓', ': 1 Pacote Sal (grosso)']
+  ]
+}
+
+describe('a file', () => {
+  for (const [name, [items, remarks = []]] of Object.entries(files)) {
+    test(`is read whole: ${name}`, async () => {
+      const decoded = await decodeFile(readFileSync(join(folder, name)))
+      assert.ok('text' in decoded, JSON.stringify(decoded))
+      const file = read(decoded.text)
+      assert.deepEqual(shown(file), items)
+      assert.deepEqual(told([...file.unread, ...file.doubts]), remarks)
+    })
+  }
+
+  test('is tried here wherever there is one', () => {
+    assert.deepEqual(readdirSync(folder).sort(), Object.keys(files).sort())
+  })
+
+  test('of products and recipes is no list', () => {
+    const products = { items: [{ name: 'Leite', icon: 'milk' }] }
+    for (const json of [products, { recipes: [{ name: 'Bolo', items: [] }] }]) {
+      assert.throws(() => read(JSON.stringify(json)), /file.products/)
+    }
+  })
+})

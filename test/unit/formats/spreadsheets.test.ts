@@ -1,0 +1,138 @@
+import assert from 'node:assert/strict'
+import { describe, test } from 'node:test'
+import { languages, translator } from '../../../src/i18n/index.ts'
+import { read, shown, told } from './reading.ts'
+
+const rows = (...lines: string[]) => lines.join('\r\n')
+
+describe('a spreadsheet', () => {
+  test('is read as Excel saves it in Portugal, with a title and empty rows, and columns that nobody expects', () => {
+    const file = read(
+      rows(
+        'Compras de sábado;;;;',
+        ';;;;',
+        'Loja;Produto;Qtd.;Preço;Comprado',
+        'Lidl;Leite;6;0,89;VERDADEIRO',
+        ';;;;',
+        'Mercado;Laranjas;1,5 kg;;FALSO',
+        ';"Pão ""de forma""";;;'
+      )
+    )
+    assert.deepEqual(shown(file), [
+      'Compras de sábado: 6 Leite @Lidl (Preço: 0,89) ✓',
+      'Compras de sábado: 1.5 kg Laranjas @Mercado',
+      'Compras de sábado: 1 Pão "de forma"'
+    ])
+    assert.deepEqual([...file.unread, ...file.doubts], [])
+  })
+
+  test('is read as it is saved in Spain, England and the United States, and as it is copied', () => {
+    for (const text of [
+      rows('Artículo;Cantidad;Unidad;Tienda', 'Naranjas;1,5;kg;Mercado', 'Leche;2;;'),
+      rows('Quantity,Unit,Item,Store', '1.5,kg,Naranjas,Mercado', '2,,Leche,'),
+      rows('sep=;', 'Tienda;Artículo;Cantidad', 'Mercado;Naranjas;1,5 kg', ';Leche;2'),
+      'Item\tQty\tWhere\nNaranjas\t1.5 kg\tMercado\nLeche\t2\t'
+    ]) {
+      assert.deepEqual(shown(read(text)), [': 1.5 kg Naranjas @Mercado', ': 2 Leche'], text)
+    }
+  })
+
+  test('may have one column that is known, and others of its own', () => {
+    assert.deepEqual(shown(read('Artigo;Cor;Mesa\nBalões;azul;2')), [': 1 Balões (Cor: azul; Mesa: 2)'])
+    assert.deepEqual(shown(read('Artigo\nBalões\n2 kg gelo')), [': 1 Balões', ': 2 kg gelo'])
+  })
+
+  test('needs no header', () => {
+    assert.deepEqual(shown(read('Milk,2,Tesco\nBread,1,Tesco\nEggs,12,\n')), [
+      ': 2 Milk @Tesco',
+      ': 1 Bread @Tesco',
+      ': 12 Eggs'
+    ])
+    assert.deepEqual(shown(read('2;kg;Batatas\n6;;Ovos\n')), [': 2 kg Batatas', ': 6 Ovos'])
+  })
+
+  test('is read also where each row was saved as one cell', () => {
+    assert.deepEqual(shown(read('"Artigo;Quantidade;Nota"\n"Pão;2;""de forma"""')), [': 2 Pão (de forma)'])
+    assert.deepEqual(shown(read('"Leite, meio gordo"\n"Pão, de forma"')), [
+      ': 1 Leite, meio gordo',
+      ': 1 Pão, de forma'
+    ])
+  })
+
+  test('has rows named that are longer than its header, as where a decimal comma stands between commas', () => {
+    const file = read('Artigo,Quantidade,Loja\nSal,1,Lidl\nPão,1,5,Aldi')
+    assert.deepEqual(told(file.doubts), ['3 file.moreCells'])
+  })
+
+  test('has its items on the lists that it names, in whatever order', () => {
+    assert.deepEqual(shown(read('Lista;Artigo\nFesta;Balões\nCasa;Sal\nFesta;Bolo')), [
+      'Festa: 1 Balões',
+      'Festa: 1 Bolo',
+      'Casa: 1 Sal'
+    ])
+  })
+
+  test('names the rows without an item by their numbers, and loses nothing that a row says', () => {
+    const file = read('Artigo;Quantidade;Comprado\nPão;muito;talvez\n;3;\n"Leite\nmeio gordo";0;x')
+    assert.deepEqual(shown(file), [
+      ': 1 Pão (Quantidade: muito; Comprado: talvez)',
+      ': 1 Leite meio gordo (Quantidade: 0) ✓'
+    ])
+    assert.deepEqual(told(file.unread), ['3 file.noName'])
+    assert.deepEqual(told(file.doubts), ['2 file.quantity', '2 file.tick', '4 file.quantity'])
+  })
+
+  test('may stand between the strokes of Markdown, and end with its sum', () => {
+    const file = read('Aqui está:\n```csv\nArtigo,Quantidade\nSal,1\nOvos,6\nTotal,7\n```')
+    assert.deepEqual(shown(file), ['Aqui está: 1 Sal', 'Aqui está: 6 Ovos'])
+    assert.deepEqual(told(file.unread), ['6 file.aside'])
+  })
+
+  test('has thousands and decimals as its other rows suggest, and asks where they do not', () => {
+    const amounts = (text: string, decimal?: 'point' | 'comma') => {
+      const file = read(`Artigo\tQuantidade\n${text}`, decimal && { decimal })
+      return [
+        file.lists.flatMap(({ items }) => items.map(({ thousandths }) => thousandths / 1000)),
+        file.doubts.length,
+        file.decimal
+      ]
+    }
+    assert.deepEqual(amounts('Arroz\t1.500\nSal\t0,5'), [[1500, 0.5], 0, undefined])
+    assert.deepEqual(amounts('Arroz\t1.500\nSal\t0.5'), [[1.5, 0.5], 0, undefined])
+    assert.deepEqual(amounts('Arroz\t1.500 kg\nSal\t2'), [[1.5, 2], 1, 'point'])
+    assert.deepEqual(amounts('Arroz\t1.500 g\nSal\t2'), [[1500, 2], 1, 'comma'])
+    assert.deepEqual(amounts('Arroz\t1,500\nSal\t2', 'point'), [[1500, 2], 0, 'point'])
+    assert.deepEqual(amounts('Arroz\t1,500\nSal\t2', 'comma'), [[1.5, 2], 0, 'comma'])
+    assert.deepEqual(amounts('Arroz\t1.234,5\nSal\t1 500'), [[1234.5, 1500], 0, undefined])
+  })
+
+  test('may tick with a cross, unless it crosses out with it', () => {
+    const done = (...cells: string[]) => {
+      const file = read(`Artigo;Feito\n${cells.map(cell => `Sal;${cell}`).join('\n')}`)
+      return [file.lists[0]?.items.map(it => it.done), file.doubts.length]
+    }
+    assert.deepEqual(done('x', '', 'X'), [[true, false, true], 0])
+    assert.deepEqual(done('✓', 'x', ''), [[true, false, false], 1])
+    assert.deepEqual(done('1', '0', '03/04/2026'), [[true, false, true], 0])
+    assert.deepEqual(done('☑', '☐', 'não'), [[true, false, false], 0])
+  })
+
+  test('of ours is known by its columns in each language', () => {
+    for (const t of languages.map(translator)) {
+      const names = (['name', 'shop', 'list', 'done'] as const).map(it => t(`file.column.${it}`))
+      assert.deepEqual(shown(read(`${names.join(';')}\nSal;Lidl;Casa;x`)), ['Casa: 1 Sal @Lidl ✓'])
+    }
+  })
+
+  test('makes no template of a list whose column for that says no', () => {
+    const { lists } = read('Artigo;Lista;Modelo\nsal;Casa;não\npão;Casa;FALSE\nbolo;Festa;x')
+    assert.deepEqual(
+      lists.map(({ isTemplate }) => isTemplate),
+      [false, true]
+    )
+  })
+
+  test('takes “Total” for an item where its row names a list, as in our own files', () => {
+    assert.deepEqual(shown(read('Artigo;Quantidade;Lista\nTotal;2;Casa\nTotal;2;')), ['Casa: 2 Total'])
+  })
+})

@@ -1,0 +1,80 @@
+import assert from 'node:assert/strict'
+import { describe, test } from 'node:test'
+import { readEntries } from '../../../src/lists/quick-entry/entries.ts'
+
+/** As in `2 l|leite|Pingo Doce|a note`; `x` before what is ticked. */
+function read(text: string): string[] {
+  const all = readEntries(text)
+  assert.ok(all.ok, `${text}: ${JSON.stringify(all)}`)
+  return all.entries.map(({ done, thousandths, unit, name, shop, note }) =>
+    `${done ? 'x ' : ''}${thousandths / 1000} ${unit}|${name}|${shop}|${note}`.replace(/\|+$/, '')
+  )
+}
+
+describe('cells of a spreadsheet', () => {
+  const rows: Record<string, string> = {
+    'leite\t2': '2 |leite',
+    'leite\t2\tl\tPingo Doce': '2 l|leite|Pingo Doce',
+    'leite\t2 L\tPingo Doce': '2 l|leite|Pingo Doce',
+    'leite\t\t\tPingo Doce': '1 |leite|Pingo Doce',
+    'leite\t2,00\t\t': '2 |leite',
+    'Laranjas\t1,5\tkg\tMercado\tdas doces': '1.5 kg|Laranjas|Mercado|das doces',
+    '2\tleite': '2 |leite',
+    '2\tkg\tbatatas': '2 kg|batatas',
+    '2 kg batatas\tLidl': '2 kg|batatas|Lidl',
+    '7up\t2': '2 |7up',
+    '19 Crimes\t2': '2 |19 Crimes',
+    'leite\t2\t1,29 €': '2 |leite||1,29 €',
+    '3\tleite\t2,49': '3 |leite||2,49',
+    'leite\t0,89\tLidl': '1 |leite|Lidl|0,89',
+    'leite\t1 L\t6': '6 |leite 1 L',
+    'leite\t1 L\t6 un': '6 |leite 1 L',
+    'TRUE\tleite\t2': 'x 2 |leite',
+    'FALSO\tleite\t2': '2 |leite',
+    '☑\tleite\t2': 'x 2 |leite',
+    '"leite ""bom"""\t2': '2 |leite "bom"',
+    '| leite | 2 L |': '2 l|leite',
+    '•\tleite': '1 |leite',
+    'leite\t1.500\tg': '1500 g|leite',
+    'leite;2;l;Pingo Doce': '2 l|leite|Pingo Doce',
+    'leite | 2 | l | Pingo Doce': '2 l|leite|Pingo Doce',
+    'leite; meio gordo; bom': '1 |leite; meio gordo; bom'
+  }
+  for (const [row, expected] of Object.entries(rows)) {
+    test(`are read in “${row.replace(/\t/g, '⇥')}”`, () => assert.deepEqual(read(row), [expected]))
+  }
+
+  test('are what the line above them says, in any order and language, also saved as text', () => {
+    for (const [headings, ...row] of [
+      [['Artigo', 'Quantidade', 'Unidade', 'Loja'], 'leite', '2', 'l', 'Lidl'],
+      [['Loja', 'Qtd.', 'Un.', 'PRODUTO'], 'Lidl', '2', 'l', 'leite'],
+      [['Item', 'Qty', 'Unit', 'Store'], 'leite', '2', 'l', 'Lidl'],
+      [['Cantidad', 'Artículo', 'Unidad', 'Tienda'], '2', 'leite', 'l', 'Lidl']
+    ] as [string[], ...string[]][]) {
+      for (const sign of ['\t', ';', ',', ' | ']) {
+        assert.deepEqual(read(`${headings.join(sign)}\n${row.join(sign)}`), ['2 l|leite|Lidl'])
+      }
+    }
+    assert.deepEqual(read('Feito\tArtigo\tQtd\tPreço\n\tleite\t2\t1,29\nx\tpão\t\t'), [
+      '2 |leite||Preço: 1,29',
+      'x 1 |pão'
+    ])
+    assert.deepEqual(read('Item\tPrice\nmilk\t3'), ['1 |milk||Price: 3'])
+    assert.deepEqual(read('Marca\tProduto\nMimosa\tleite'), ['1 |leite||Marca: Mimosa'])
+    assert.deepEqual(read('Produto\tQuant.\tUnid.\narroz\t2\tkg'), ['2 kg|arroz'])
+    assert.deepEqual(read('Artigo;Qtd\n"queijo; fatias";2'), ['2 |queijo; fatias'])
+    assert.deepEqual(read('| Artigo | Qtd |\n|---|---:|\n| leite | 2 L |\n| ovos | 12 |'), ['2 l|leite', '12 |ovos'])
+  })
+
+  test('that count the rows are no quantities', () => {
+    assert.deepEqual(read('1\tleite\t2\n2\tpão\t1'), ['2 |leite', '1 |pão'])
+    assert.deepEqual(read('1.\tleite\n2.\tpão'), ['1 |leite', '1 |pão'])
+    assert.deepEqual(read('Nº\tArtigo\tQtd\n1\tleite\t6'), ['6 |leite'])
+  })
+
+  test('are under the shop above them, and of no table where only commas are', () => {
+    assert.deepEqual(read('Lidl:\nleite\t2\npão\t1\tAldi'), ['2 |leite|Lidl', '1 |pão|Aldi'])
+    assert.deepEqual(read('leite, pão'), ['1 |leite', '1 |pão'])
+    assert.deepEqual(read('Artigo\nleite'), ['1 |Artigo', '1 |leite'])
+  })
+})
