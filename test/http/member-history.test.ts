@@ -9,7 +9,7 @@ describe('membership changes in the history', () => {
   /** Each line as `user: text`, the oldest first. */
   const readLines = async (client: Client, base: string) => {
     const { text } = await client.get(`${base}/historico`, { 'accept-language': 'en' })
-    return [...text.matchAll(/<p><a href="[^"]*historico\/\d+">(.*?)<\/a>.*?<bdi[^>]*>(.*?)<\/bdi>/g)]
+    return [...text.matchAll(/<p>\s*<a href="[^"]*historico\/\d+">(.*?)<\/a>.*?<bdi[^>]*>(.*?)<\/bdi>/gs)]
       .map(([, what = '', who]) => `${who}: ${visibleText(what).replace(/[\u2068\u2069]/g, '')}`)
       .reverse()
   }

@@ -40,7 +40,7 @@ forEachEngine(
       const { env: database } = await freshDatabase(t, engine)
       const env = { ...database, FILES_DIR: await tempFolder(t) }
       const server = await startServer(t, env, { cli: program })
-      for (const part of ['dist', 'views', 'lists', 'migrations', 'package.json']) {
+      for (const part of ['dist', 'views', 'resources', 'migrations', 'package.json']) {
         await rm(join(folder, part), { recursive: true })
       }
 

@@ -55,7 +55,9 @@ forEachEngine(
         assert.match(reply.text, told)
         assert.match(reply.text, /aria-invalid="true"/)
         // At the field and above it: no browser fills a field for files again.
-        const again = reply.text.split('<span class="again">O navegador não guardou a fotografia: escolha-a outra vez.')
+        const again = reply.text.split(
+          '<span class="choose-again">O navegador não guardou a fotografia: escolha-a outra vez.'
+        )
         assert.equal(again.length - 1, title === 'nothing' ? 0 : 2)
         assert.deepEqual(photosOn((await client.get(page)).text), [])
         assert.deepEqual(await filesIn(folder), [])

@@ -1,4 +1,4 @@
-// Reads and changes the rows that views/rows.njk renders.
+// Reads and changes the rows that views/partials/rows.njk renders.
 
 import { amountBeside } from '../../src/lists/items/quantity.ts'
 import { parseAmount } from '../outbox/effects.ts'
@@ -59,7 +59,7 @@ export function nextBox(row: Element): HTMLInputElement | null {
   return boxIn(next ?? rows[rows.length - 1])
 }
 
-/** An empty row with the markup of views/rows.njk. */
+/** An empty row with the markup of views/partials/rows.njk. */
 export function newRow(id: string): HTMLLIElement {
   const row = make('li')
   row.setAttribute('data-item', id)

@@ -28,7 +28,7 @@ export function accountDataPages(
     const { id } = getAccount(request)
     const inherited = await findInheritedLists(store, db, id)
     const inheritedItemCount = inherited.reduce((sum, { itemCount }) => sum + itemCount, 0)
-    return reply.page('leave', {
+    return reply.page('account/delete', {
       fields: confirmationForm.fields,
       lacksPassword: !(await accounts.hasPassword(db, id)),
       // A member may delete items between the two counts.

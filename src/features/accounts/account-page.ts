@@ -56,7 +56,7 @@ export function accountPage(app: FastifyInstance, { store, accounts, tokens, has
       lastSeenAt: row.lastSeenAt,
       server: row.madeOn
     }))
-    return reply.page('account', {
+    return reply.page('account/account', {
       identity: {
         fields: identityForm.fields,
         form: wrong.identity ? kept : shown,

@@ -34,7 +34,7 @@ function keptKey(kept: unknown): KeptKey | undefined {
 
 export function loginPage(app: FastifyInstance, { config, accounts }: { config: Config; accounts: Accounts }): void {
   const show = (reply: FastifyReply, raw: RawForm, wrong: Wrong, kept?: KeptKey) =>
-    reply.page('login', {
+    reply.page('auth/login', {
       kept,
       fields: loginForm.fields,
       form: { email: typed(raw, 'email'), next: safeNext(raw.next), isShared: hasSharedChoice(raw) },

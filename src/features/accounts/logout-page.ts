@@ -4,7 +4,7 @@ import { logOut } from '../../http/auth/logout.ts'
 export function logoutPage(app: FastifyInstance): void {
   app.get('/logout', async (request, reply) => {
     if (!request.account) return reply.redirect('/', 302)
-    return reply.page('logout')
+    return reply.page('auth/logout')
   })
 
   app.post('/logout', logOut)

@@ -29,7 +29,7 @@ export function signupPage(
     wrong: Wrong,
     { question = null, signupOpen = true }: { question?: EmailDoubt | null; signupOpen?: boolean } = {}
   ) =>
-    reply.page('signup', {
+    reply.page('auth/signup', {
       fields: signupForm.fields,
       form: { ...signupForm.typed(raw), next: safeNext(raw.next), isShared: hasSharedChoice(raw) },
       ...wrong,

@@ -42,7 +42,7 @@ export function apiPage(app: FastifyInstance, { describe, limit }: { describe: (
   let shown: object | undefined
   app.get('/api', (_request, reply) => {
     shown ??= arrange(describe() as Description)
-    return reply.page('api', {
+    return reply.page('site/api', {
       document: `${API}/openapi.json`,
       problems: Object.entries(problemStatus).map(([code, status]) => ({ code, status, params: paramsIn(code) })),
       ...shown

@@ -30,7 +30,7 @@ export function clusterPage(
       },
       page: async () => {
         const { node } = await askNode(request, store)
-        return reply.page('cluster', {
+        return reply.page('site/cluster', {
           node,
           slowNodes: findSlowNodes().join(', '),
           sessionKnown: !request.outage,

@@ -53,6 +53,6 @@ export function serverPage(app: FastifyInstance, { lifecycle, store }: IdentityO
       uptime: formatDuration(lang, process.uptime()),
       ...(await askNode(request, store))
     }
-    return reply.page('server', { info })
+    return reply.page('site/server', { info })
   })
 }

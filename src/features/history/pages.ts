@@ -104,7 +104,7 @@ export function historyPage(pages: FastifyInstance, { history, carts, lists, pic
         const asShown = await describe(request, here, lines)
         const lang = languageOf(request)
         const dayOf = (line?: HistoryLine) => line && formatDate(lang, new Date(line.at))
-        return reply.page('history', {
+        return reply.page('lists/history', {
           base,
           name: here.name,
           lines: lines.map((line, index) => ({
@@ -154,7 +154,7 @@ export function historyPage(pages: FastifyInstance, { history, carts, lists, pic
     return respond(request, reply, {
       json: () => ({ version: then.version, items: rows.map(row => ({ ...row, amount: row.amount || '1' })) }),
       page: () =>
-        reply.page('as-it-was', {
+        reply.page('lists/snapshot', {
           problem: hadPhotos && problem !== undefined ? problemText(problem) : null,
           base: request.list.base,
           name: here.name,

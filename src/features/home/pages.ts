@@ -1,7 +1,7 @@
 import type { FastifyInstance } from 'fastify'
 
 export function indexPage(app: FastifyInstance): void {
-  app.get('/', (_request, reply) => reply.page('index'))
+  app.get('/', (_request, reply) => reply.page('site/index'))
   // The service worker caches this page, and shows it offline in place of pages that it has not cached.
-  app.get('/sem-ligacao', (_request, reply) => reply.page('offline'))
+  app.get('/sem-ligacao', (_request, reply) => reply.page('errors/offline'))
 }

@@ -52,7 +52,7 @@ export async function importPage(members: FastifyInstance, { importing, shops, r
   const show = (reply: FastifyReply, { text, name, read }: Given, wrong: Wrong, isLost = false) => {
     const lang = languageOf(reply.request)
     const countOf = (lists: readonly FileList[]) => lists.reduce((sum, { items }) => sum + items.length, 0)
-    return reply.page('import', {
+    return reply.page('lists/import', {
       ...{ text, isLost, file: FILE, textField: TEXT, mostMegabytes: MAX_MB, operation: newKey() },
       ...{ fields: listForm.fields, form: { name } },
       read: read && {

@@ -32,7 +32,7 @@ export function listsPage(app: FastifyInstance, { lists, carts }: { lists: Lists
   }
 
   const show = async (request: FastifyRequest, reply: FastifyReply, raw: RawForm, wrong: Wrong) =>
-    reply.page('lists', {
+    reply.page('lists/lists', {
       ...(await read(request)),
       nameOf: (list: ListInfo) => nameOfList(request, list),
       search: searchForm.fields,

@@ -41,7 +41,7 @@ export function movePage(pages: FastifyInstance, { lists, carts }: { lists: List
     )
     const pageNumber = Math.min(parseId(pagina) ?? Math.floor(firstChosen / PAGE_SIZE) + 1, pageCount)
     const shown = view.items.slice((pageNumber - 1) * PAGE_SIZE, pageNumber * PAGE_SIZE)
-    return reply.page('move', {
+    return reply.page('lists/move', {
       pageNumber,
       newer: pageNumber > 1 ? `${list.base}/mover?pagina=${pageNumber - 1}` : null,
       older: pageNumber < pageCount ? `${list.base}/mover?pagina=${pageNumber + 1}` : null,

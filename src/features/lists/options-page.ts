@@ -53,7 +53,7 @@ export function listOptionsPage(pages: FastifyInstance, { lists }: { lists: List
     // The first list has a number, too, but its own pages are those at /carrinho.
     const ref = listIdOf(info)
     const choice = (one: CountedListInfo) => ({ ref: listIdOf(one), name: nameOfList(request, one) })
-    return reply.page('list-options', {
+    return reply.page('lists/list-options', {
       list: { ...info, base: baseOf(ref), ref, shownName: nameOfList(request, info) },
       targets: others
         .filter(one => !one.isTemplate && one.putAwayAt === null && suffices(one.role, 'writer'))

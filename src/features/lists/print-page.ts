@@ -24,7 +24,7 @@ export function printPage(pages: FastifyInstance, { carts }: { carts: Carts }): 
   pages.get('/imprimir', async (request, reply) => {
     const { base, name, groups } = await read(request)
     const lang = languageOf(request)
-    return reply.page('print', {
+    return reply.page('lists/print', {
       base,
       name,
       madeAt: Date.now(),
@@ -59,7 +59,7 @@ export function printPage(pages: FastifyInstance, { carts }: { carts: Carts }): 
     }
     return respond(request, reply, {
       json: () => ({ name, text }),
-      page: () => reply.page('text', { base, name, text })
+      page: () => reply.page('lists/text', { base, name, text })
     })
   })
 }

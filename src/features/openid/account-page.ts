@@ -26,7 +26,7 @@ export function openIdAccountPage(
 
   const show = async (request: FastifyRequest, reply: FastifyReply, wrong: Wrong) => {
     const { id } = getAccount(request)
-    return reply.page('openid', {
+    return reply.page('account/openid', {
       isJoined: await accounts.isJoinedToOpenId(request.db, id),
       lacksPassword: !(await accounts.hasPassword(request.db, id)),
       mayChoose: mayChoose(request),

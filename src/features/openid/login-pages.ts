@@ -131,7 +131,7 @@ export async function openIdLogin(site: FastifyInstance, parts: SignupDeps): Pro
     })
 
     const showJoining = (reply: FastifyReply, email: string, wrong: Wrong) =>
-      reply.page('openid-join', { email, fields: confirmationForm.fields, ...wrong })
+      reply.page('auth/openid-join', { email, fields: confirmationForm.fields, ...wrong })
 
     const joiningIn = (request: FastifyRequest) => {
       const kept = cookie.read(request)?.kept

@@ -46,7 +46,7 @@ export async function finishSignup(
 /** Asks a new user for the e-mail address that the provider did not send. It is unverified, so it only creates an account. */
 export function registerEmailRoutes(pages: FastifyInstance, { cookie, name, accounts, maySignUp }: SignupDeps): void {
   const show = (reply: FastifyReply, raw: RawForm, errors: Wrong, question: EmailDoubt | null = null) =>
-    reply.page('openid-email', { fields: emailForm.fields, form: emailForm.typed(raw), question, ...errors })
+    reply.page('auth/openid-email', { fields: emailForm.fields, form: emailForm.typed(raw), question, ...errors })
 
   pages.get(EMAIL_PAGE, async (request, reply) => {
     if (cookie.read(request)?.kept.step !== 'email') return rejectStaleStep(request, reply, name)

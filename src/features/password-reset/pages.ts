@@ -28,7 +28,13 @@ export async function resetPages(
   const hasMail = config.mail !== undefined
 
   const ask = (reply: FastifyReply, raw: RawForm, wrong: Wrong, isSent = false) =>
-    reply.page('forgotten', { fields: forgottenForm.fields, form: forgottenForm.typed(raw), hasMail, isSent, ...wrong })
+    reply.page('auth/forgot-password', {
+      fields: forgottenForm.fields,
+      form: forgottenForm.typed(raw),
+      hasMail,
+      isSent,
+      ...wrong
+    })
 
   site.get(FORGOTTEN, (request, reply) =>
     respond(request, reply, {
@@ -62,7 +68,7 @@ export async function resetPages(
         status: why === 'unknown' ? 404 : 410,
         error: `link_${why}`,
         message: translateFor(request)(`reset.${why}`),
-        page: wrong => reply.page('reset', { closed: why, ...wrong })
+        page: wrong => reply.page('auth/reset', { closed: why, ...wrong })
       })
     }
     const tokenOf = ({ params }: FastifyRequest) => (params as { token: string }).token
@@ -75,7 +81,7 @@ export async function resetPages(
     })
 
     const choose = (request: FastifyRequest, reply: FastifyReply, email: string, revokeTokens: boolean, wrong: Wrong) =>
-      reply.page('reset', {
+      reply.page('auth/reset', {
         closed: null,
         fields: choiceForm.fields,
         token: tokenOf(request),

@@ -46,7 +46,7 @@ export async function picturesPage(pages: FastifyInstance, { carts, pictures, ro
   const show = async (reply: FastifyReply, item: Item, wrong: Wrong, mustChoose = false) => {
     const hashes = pictures.hashesOf(item)
     const { problem } = files
-    return reply.page('pictures', {
+    return reply.page('items/pictures', {
       base: reply.request.list.base,
       item: { id: item.id, type: item.type },
       hashes,

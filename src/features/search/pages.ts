@@ -34,7 +34,7 @@ export function searchPage(app: FastifyInstance, { search }: { search: Search })
           list: { id: list.id, name: list.name }
         }))
       }),
-      page: () => reply.page('search', { search: searchForm.fields, query, found: shown, more })
+      page: () => reply.page('items/search', { search: searchForm.fields, query, found: shown, more })
     })
   })
 }

@@ -30,8 +30,8 @@ export async function invitationPage(site: FastifyInstance, { sharing }: { shari
       const { owner, list, role, closed } = invitation
       const isMember = account ? await sharing.isMember(db, invitation, account.id) : false
       // A closed link reveals nothing about the list, which may have another name or owner by now.
-      if (closed && !isMember) return reply.page('invitation-closed', { closed })
-      return reply.page('invited', {
+      if (closed && !isMember) return reply.page('sharing/invitation-closed', { closed })
+      return reply.page('sharing/invited', {
         ...{ owner, role, token, isMember },
         name: nameOfList(request, { name: list, isFirst: false, owner }),
         base: `/listas/${invitation.listId}`,

@@ -42,7 +42,7 @@ export function sharingPage(pages: FastifyInstance, { config, lists, sharing }: 
   }
 
   const show = async (request: FastifyRequest, reply: FastifyReply, wrong: Wrong) =>
-    reply.page('sharing', {
+    reply.page('sharing/sharing', {
       ...(await read(request)),
       me: getAccount(request).id,
       terms: TERMS,
@@ -80,7 +80,7 @@ export function sharingPage(pages: FastifyInstance, { config, lists, sharing }: 
       // The only page that shows the link: no redirect, which would have to carry it along.
       return respond(request, reply, {
         json: () => ({ id: made.id, url }),
-        page: () => reply.page('invitation', { name, base, url, code: codeOf(url), ...wanted })
+        page: () => reply.page('sharing/invitation', { name, base, url, code: codeOf(url), ...wanted })
       })
     }
   )

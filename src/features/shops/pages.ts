@@ -31,7 +31,7 @@ export function shopsPage(app: FastifyInstance, { shops }: { shops: Shops }): vo
       const { shops: names, learns } = await shops.all(request.db, id)
       return respond(request, reply, {
         json: () => ({ shops: names, learns }),
-        page: () => reply.page('shops', { shop: '', rows: asRows(names), learns })
+        page: () => reply.page('items/shops', { shop: '', rows: asRows(names), learns })
       })
     }
     const asked = parseShop(request.query.loja)
@@ -40,7 +40,7 @@ export function shopsPage(app: FastifyInstance, { shops }: { shops: Shops }): vo
     const { shop, names } = found
     return respond(request, reply, {
       json: () => ({ shop, names }),
-      page: () => reply.page('shops', { shop, rows: asRows(names) })
+      page: () => reply.page('items/shops', { shop, rows: asRows(names) })
     })
   })
 

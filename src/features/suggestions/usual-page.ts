@@ -43,7 +43,7 @@ export function usualPage(pages: FastifyInstance, { suggestions, shops, carts }:
       entry: asEntry({ ...one, note: '', done: false }, lang),
       isThere: toBuy.has(foldName(one.name))
     }))
-    return reply.page('usual', {
+    return reply.page('items/suggestions', {
       base: list.base,
       list: nameOfList(request, view.list),
       search: searchForm.fields,

@@ -27,7 +27,7 @@ export function tokensPage(app: FastifyInstance, { config, tokens, accounts }: P
     form: Record<string, string> = {},
     wrong: Wrong = nothingWrong
   ) =>
-    reply.page('tokens', {
+    reply.page('account/tokens', {
       rows: await tokens.list(request.db, getAccount(request).id),
       lacksPassword: !(await accounts.hasPassword(request.db, getAccount(request).id)),
       fields: tokenForm.fields,
@@ -83,7 +83,7 @@ export function tokensPage(app: FastifyInstance, { config, tokens, accounts }: P
     // The only page that shows it: no redirect, which would have to carry it along.
     return respond(request, reply, {
       json: () => made,
-      page: () => reply.page('token', { name, token: made.token })
+      page: () => reply.page('account/token', { name, token: made.token })
     })
   })
 

@@ -100,13 +100,13 @@ async function answerError(error: AppError, request: FastifyRequest, reply: Fast
   const form = request.method === 'POST' ? resendForm(error, request) : undefined
   if (form !== undefined) {
     const mayResendItself = error.code !== 'csrf' && !form?.fields.some(field => field.isSecret)
-    return reply.page('resend', {
+    return reply.page('errors/resend', {
       ...page,
       form,
       retryAfterSeconds: mayResendItself ? page.retryAfterSeconds : null
     })
   }
-  return reply.page('error', {
+  return reply.page('errors/error', {
     ...page,
     retryAfterSeconds: request.method === 'GET' ? page.retryAfterSeconds : null,
     backTo: ['listGone', 'listClosed', 'itemGone'].includes(error.page)

@@ -30,51 +30,57 @@ declare module 'fastify' {
 }
 
 export type PageName =
-  | 'import'
-  | 'index'
-  | 'login'
-  | 'openid-join'
-  | 'openid-email'
-  | 'signup'
-  | 'logout'
-  | 'forgotten'
-  | 'reset'
-  | 'list'
-  | 'new-item'
-  | 'pending'
-  | 'shops'
-  | 'item'
-  | 'pictures'
-  | 'usual'
-  | 'account'
-  | 'leave'
-  | 'openid'
-  | 'lists'
-  | 'list-options'
-  | 'sharing'
-  | 'invitation'
-  | 'invitation-closed'
-  | 'invited'
-  | 'guest'
-  | 'move'
-  | 'history'
-  | 'as-it-was'
-  | 'print'
-  | 'text'
-  | 'search'
-  | 'tokens'
-  | 'token'
-  | 'api'
-  | 'server'
-  | 'cluster'
-  | 'error'
-  | 'offline'
-  | 'resend'
+  | 'account/account'
+  | 'account/delete'
+  | 'account/openid'
+  | 'account/token'
+  | 'account/tokens'
+  | 'auth/forgot-password'
+  | 'auth/login'
+  | 'auth/logout'
+  | 'auth/openid-email'
+  | 'auth/openid-join'
+  | 'auth/reset'
+  | 'auth/signup'
+  | 'errors/error'
+  | 'errors/offline'
+  | 'errors/resend'
+  | 'items/guest'
+  | 'items/item'
+  | 'items/list'
+  | 'items/new-item'
+  | 'items/pending'
+  | 'items/pictures'
+  | 'items/search'
+  | 'items/shops'
+  | 'items/suggestions'
+  | 'lists/history'
+  | 'lists/import'
+  | 'lists/list-options'
+  | 'lists/lists'
+  | 'lists/move'
+  | 'lists/print'
+  | 'lists/snapshot'
+  | 'lists/text'
+  | 'sharing/invitation'
+  | 'sharing/invitation-closed'
+  | 'sharing/invited'
+  | 'sharing/sharing'
+  | 'site/api'
+  | 'site/cluster'
+  | 'site/index'
+  | 'site/server'
 
 /** How templates are written. */
 export const SPELLING = { autoescape: true, throwOnUndefined: true, trimBlocks: true, lstripBlocks: true }
 
 export const VIEWS = releaseFile('views')
+
+/** Returns the path of every template below views/, with forward slashes, as templates refer to each other. */
+export const listTemplates = (): string[] =>
+  readdirSync(VIEWS, { recursive: true, encoding: 'utf8' })
+    .filter(path => path.endsWith('.njk'))
+    .map(path => path.replaceAll('\\', '/'))
 
 export async function views(
   app: FastifyInstance,
@@ -94,7 +100,7 @@ export async function views(
         })
         // None is read later, when the storage of the release's folder may stand still. Each is compiled when a page is first
         // made of it: all of them would be much of a server's start, and whether they compile is for the tests.
-        for (const file of readdirSync(VIEWS)) if (file.endsWith('.njk')) env.getTemplate(file)
+        for (const file of listTemplates()) env.getTemplate(file)
       }
     }
   })

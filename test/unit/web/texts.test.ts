@@ -22,8 +22,8 @@ const handedBy = (view: string): string[] => {
 describe('the texts of scripts', () => {
   test('are on the pages whose scripts say them', () => {
     for (const [folder, ...views] of [
-      ['web/elements', 'list', 'resend'],
-      ['web/cluster', 'cluster']
+      ['web/elements', 'items/list', 'errors/resend'],
+      ['web/cluster', 'site/cluster']
     ] as const) {
       const handed = views.flatMap(handedBy)
       const said = saidIn(folder)

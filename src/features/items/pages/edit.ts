@@ -66,7 +66,7 @@ export function itemPage(
     const writers = item.isShared
       ? await inHistoryTurn(request, () => history.writersOf(request.db, request.list, item))
       : undefined
-    return reply.page('item', {
+    return reply.page('items/item', {
       base: request.list.base,
       item,
       fields: entryForm.fields,

@@ -42,7 +42,7 @@ export async function guestPage(
     const filter = filterIn(request.method === 'POST' ? fieldsOf(request) : request.query)
     const { groups, done, page, pages } = showList(view.items, view.ordering, { ...filter, shop: undefined })
     const shown = (rows: readonly ShownRow[]) => rows.map(row => asShown(row, languageOf(request)))
-    return reply.page('guest', {
+    return reply.page('items/guest', {
       base: list.base,
       version: view.list.version,
       name: view.list.name || translateFor(request)('guest.title'),

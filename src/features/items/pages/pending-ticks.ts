@@ -31,7 +31,7 @@ export function pendingTicks(pages: FastifyInstance, { carts }: { carts: Carts }
     // Another account may have logged in: none of these items is on its list.
     if (rows.length === 0) return reply.redirect(goTo, 302)
     const lang = languageOf(request)
-    return reply.page('pending', {
+    return reply.page('items/pending', {
       base: list.base,
       rows: rows.map(({ id, type, thousandths, unit, shop, doneAt }) => ({
         ...{ id, type, shop, isTicked: doneAt === null },

@@ -36,11 +36,11 @@ export function listHtml({ carts }: { carts: Carts }) {
     if (!view) throw notFound()
     const filter = filterIn(request.method === 'POST' ? fieldsOf(request) : request.query)
     const { groups, done, ticked, page, pages: pageCount, shops } = showList(view.items, view.ordering, filter)
-    if (!was.isQuick) return reply.page('new-item', { base, shops, fields: entryForm.fields, ...was, ...wrong })
+    if (!was.isQuick) return reply.page('items/new-item', { base, shops, fields: entryForm.fields, ...was, ...wrong })
     const lang = languageOf(request)
     const tickedBy = view.isShared && done.length > 0 ? await carts.tickedBy(request.db, list, view.list.id) : undefined
     const shown = (rows: readonly ShownRow[]) => rows.map(row => asShown(row, lang, tickedBy))
-    return reply.page('list', {
+    return reply.page('items/list', {
       heading: nameOfList(request, view.list),
       isNamed: view.list.name !== '',
       number: view.list.id,
