@@ -5,9 +5,9 @@ import { writeXlsx } from 'hucre/xlsx'
 import { MAX_FILE } from '../src/lists/import-export/types.ts'
 import { MAX_ITEMS } from '../src/lists/items/schema.ts'
 import { cpuMs } from './cpu.ts'
-import { figure, report } from './figures.ts'
 import { PASSWORD } from './fill.ts'
 import type { Running } from './processes.ts'
+import { figure, report } from './results.ts'
 import { Visitor } from './visitor.ts'
 
 const names = Array.from({ length: MAX_ITEMS }, (_, n) => `Produto ${n}.`)

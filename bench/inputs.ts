@@ -3,7 +3,7 @@ import { hash } from 'node:crypto'
 import { readLists } from '../src/lists/import-export/parsers/parse.ts'
 import { longValueCalls } from '../test/helper/long-field-values.ts'
 import { forEachLongestInput } from '../test/helper/longest-inputs.ts'
-import { figure, report } from './figures.ts'
+import { figure, report } from './results.ts'
 
 /** The most that a request may cost, in SHA-256 hashes of 10 MB: about 50 ms on a current CPU. */
 const MAX_REQUEST_HASHES = 7

@@ -10,7 +10,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
-import { figure, quantile } from './figures.ts'
+import { figure, quantile } from './results.ts'
 
 const PAGES = 300
 const AT_ONCE = 10

@@ -4,7 +4,7 @@
  */
 import type { Browser, BrowserContext, CDPSession } from 'playwright-core'
 import { chromium } from 'playwright-core'
-import { figure, median, quantile, report } from './figures.ts'
+import { figure, median, quantile, report } from './results.ts'
 import type { Visitor } from './visitor.ts'
 
 const ROUNDS = Number(process.env.BENCH_ROUNDS ?? 15)

@@ -11,14 +11,14 @@ import { startServers } from '../scripts/servers.mjs'
 import { hashLanes } from '../src/config/config.ts'
 import { clockOf, untilIdle, usedSince } from './cpu.ts'
 import { freshDatabase } from './database.ts'
-import { allHold, figure, median, printTable, report } from './figures.ts'
 import { EMAIL, fillOwn, fillPostgres, GUESTS, PASSWORD, PHONE_EMAIL } from './fill.ts'
-import { startGuide } from './guide.ts'
+import { startGuide } from './flask-baseline.ts'
 import { measureImports } from './imports.ts'
 import { measurePhone } from './phone.ts'
 import { type Running, start } from './processes.ts'
+import { allHold, figure, median, printTable, report } from './results.ts'
 import { openMariadb } from './scale-fill.ts'
-import { measureTogether } from './together.ts'
+import { measureTogether } from './shared-lists.ts'
 import { Visitor } from './visitor.ts'
 
 const ROUNDS = Number(process.env.BENCH_ROUNDS ?? 5)
@@ -49,7 +49,7 @@ if (asked[0] === 'inputs') {
   process.exit(allHold() ? 0 : 1)
 }
 if (asked[0] === 'before') {
-  const { measureBefore } = await import('./before.ts')
+  const { measureBefore } = await import('./compare-builds.ts')
   await measureBefore(asked.slice(1))
   printTable()
   process.exit(allHold() ? 0 : 1)

@@ -1,6 +1,6 @@
 // Takes the pictures of docs/, from a server of its own with made-up data: node --import ./scripts/typescript.mjs scripts/screenshots.ts
 // `--cluster` takes those of /cluster only, `--together` those of two phones, `--offline` those without a signal.
-// Chromium and HAProxy are found as the tests find them. The pictures of docs/week come from test/browser/week.test.ts.
+// Chromium and HAProxy are found as the tests find them. The pictures of docs/week come from test/browser/weekly-shopping.test.ts.
 
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'

@@ -1,6 +1,6 @@
 import { type Line, listOf } from '../workload/history.ts'
 import { LONGEST_LIST } from '../workload/shopping.ts'
-import { followLists, judgeRead } from './judge.ts'
+import { followLists, judgeRead } from './anomalies.ts'
 import { gatherWrites } from './writes.ts'
 
 export interface Ledger {

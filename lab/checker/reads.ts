@@ -1,7 +1,7 @@
 import { type Line, listOf } from '../workload/history.ts'
+import { type Fate, type Fates, findAge, followLists, judgeRead, type WrongKind } from './anomalies.ts'
 import { groupBy } from './group.ts'
-import { type Fate, type Fates, findAge, followLists, judgeRead, type WrongKind } from './judge.ts'
-import type { Moment } from './orders.ts'
+import type { Moment } from './linearisations.ts'
 import { gatherWrites } from './writes.ts'
 
 /** `stale`: all of it was so at one time, but not any more. */

@@ -1,4 +1,4 @@
-import { COUNTED_KINDS, type NumberedList } from '../checker/numbers.ts'
+import { COUNTED_KINDS, type NumberedList } from '../checker/change-versions.ts'
 import type { Stage } from '../runner/context.ts'
 import type { Host } from '../runner/network.ts'
 import { findPrimaries, isPostgres, POSTGRES_HOSTS } from './postgres.ts'

@@ -1,5 +1,5 @@
 import { describeReads } from '../checker/reads.ts'
-import { median } from '../checker/tally.ts'
+import { median } from '../checker/statistics.ts'
 import { type Claim, failsRun, type Result } from './result.ts'
 import { escapeText } from './svg.ts'
 

@@ -1,6 +1,6 @@
 import { checkLedger, type Ledger } from '../checker/ledger.ts'
 import { checkReads, type Reads } from '../checker/reads.ts'
-import { countBy, countRequests, countSessions, type Requests, type Sessions } from '../checker/tally.ts'
+import { countBy, countRequests, countSessions, type Requests, type Sessions } from '../checker/statistics.ts'
 import type { Line } from '../workload/history.ts'
 import type { FileLine } from '../workload/storage.ts'
 

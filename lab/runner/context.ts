@@ -9,8 +9,8 @@ import {
   type Span,
   touches
 } from '../checker/gaps.ts'
-import { type Delays, measureHeard } from '../checker/heard.ts'
-import { countBy } from '../checker/tally.ts'
+import { type Delays, measureHeard } from '../checker/live-updates.ts'
+import { countBy } from '../checker/statistics.ts'
 import type { Fault } from '../faults/index.ts'
 import { startCapture } from '../probes/capture.ts'
 import { type Claim, type ClaimKind, type FaultRecord, type Figure, failsRun, type Table } from '../report/result.ts'

@@ -1,5 +1,5 @@
 import { findLongestGap } from '../checker/gaps.ts'
-import { median } from '../checker/tally.ts'
+import { median } from '../checker/statistics.ts'
 import { type Advert, readAdverts } from '../checker/vrrp.ts'
 import { stopHaproxy } from '../faults/index.ts'
 import type { FaultRecord } from '../report/result.ts'

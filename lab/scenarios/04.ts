@@ -1,6 +1,6 @@
 import type { Allowance } from '../checker/failures.ts'
 import { findLongestGap } from '../checker/gaps.ts'
-import { median } from '../checker/tally.ts'
+import { median } from '../checker/statistics.ts'
 import { kill, stopHaproxy } from '../faults/index.ts'
 import type { FaultRecord } from '../report/result.ts'
 import type { Stage } from '../runner/context.ts'

@@ -1,5 +1,5 @@
 import { checkShares } from '../checker/shares.ts'
-import { countBy } from '../checker/tally.ts'
+import { countBy } from '../checker/statistics.ts'
 import { ifReached, type Stage } from '../runner/context.ts'
 import type { Host } from '../runner/network.ts'
 import type { Scenario } from '../runner/scenario.ts'

@@ -1,5 +1,5 @@
 import { type FileLedger, findLongestFileGap, groupTracks } from '../checker/files.ts'
-import { median } from '../checker/tally.ts'
+import { median } from '../checker/statistics.ts'
 import { cut, type Fault, freeze, kill, rolling, switchRelease } from '../faults/index.ts'
 import {
   AS_NOBODY,

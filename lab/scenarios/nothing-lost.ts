@@ -1,4 +1,4 @@
-import { countBy } from '../checker/tally.ts'
+import { countBy } from '../checker/statistics.ts'
 import {
   crashHaproxy,
   cut,

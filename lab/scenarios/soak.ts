@@ -1,5 +1,5 @@
 import { fitSlope } from '../checker/slope.ts'
-import { median } from '../checker/tally.ts'
+import { median } from '../checker/statistics.ts'
 import { cut, type Fault, freeze, kill, rolling, slowDatabase, stop, stopKeepalived } from '../faults/index.ts'
 import { Interrupted, type Stage } from '../runner/context.ts'
 import type { Host } from '../runner/network.ts'

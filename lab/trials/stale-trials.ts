@@ -1,7 +1,7 @@
 import { checkLedger } from '../checker/ledger.ts'
 import { sumMetric } from '../checker/metrics.ts'
 import { checkReads, describeReads } from '../checker/reads.ts'
-import { countSessions, quantile } from '../checker/tally.ts'
+import { countSessions, quantile } from '../checker/statistics.ts'
 import type { Stage } from '../runner/context.ts'
 import type { Host } from '../runner/network.ts'
 import { WRITES_SPREAD } from '../runner/timeouts.ts'

@@ -8,7 +8,7 @@ import {
   countWrites,
   describeWrites,
   median
-} from '../checker/tally.ts'
+} from '../checker/statistics.ts'
 import type { Fault } from '../faults/index.ts'
 import { MachineWatch } from '../probes/machine-watch.ts'
 import { isPostgres } from '../probes/postgres.ts'

@@ -1,6 +1,6 @@
 import { checkLedger } from '../checker/ledger.ts'
 import { checkReads, describeReads } from '../checker/reads.ts'
-import { countSpreadLists } from '../checker/tally.ts'
+import { countSpreadLists } from '../checker/statistics.ts'
 import { readConflicts, subtractConflicts } from '../probes/conflicts.ts'
 import { ifReached, type Stage } from '../runner/context.ts'
 import type { Host } from '../runner/network.ts'

@@ -5,9 +5,9 @@ import type { Heard, Line, WorkloadOptions } from './history.ts'
 import { type Entry, ItemPage, ListPage, type Row, type Sending } from './list-page.ts'
 import { listen } from './listener.ts'
 import { Outbox, type Write } from './outbox.ts'
+import { Visitor } from './session.ts'
 import { choose } from './shopping.ts'
-import { readTold, type Told } from './told.ts'
-import { Visitor } from './visitor.ts'
+import { readTold, type Told } from './write-result.ts'
 
 /** As the list's JSON has it. */
 interface Item {

@@ -67,7 +67,7 @@ export async function backUpDatabase(target: string): Promise<void> {
       2
     )
   }
-  const { backUp } = await import('../store/drivers/embedded-file.ts')
+  const { backUp } = await import('../store/drivers/sqlite-file.ts')
   const path = resolve(target)
   const { bytes, accounts, items } = backUp(database.file, path)
   print(`wrote ${path}: ${bytes} bytes, ${accounts} account(s), ${items} item(s)`)

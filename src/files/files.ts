@@ -1,6 +1,6 @@
 import { FilesError, type FilesProblem } from './errors.ts'
 import type { Answer, Ask, JobName, NotTaken, Scaled } from './jobs.ts'
-import { createWorkers, type Workers } from './workers.ts'
+import { createWorkers, type Workers } from './worker-pool.ts'
 
 /** Writing and listing may take this many times as long as reading a file. */
 const LONG = 3

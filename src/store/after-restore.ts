@@ -1,6 +1,6 @@
-import { FEW_IDS, MAX_ID } from './adoption/survey.ts'
-import { findCounter } from './counters.ts'
+import { FEW_IDS, MAX_ID } from './adoption/inspection.ts'
 import type { Dialect, RunStatement } from './dialect.ts'
+import { findCounter } from './id-counters.ts'
 
 const ID_COLUMNS = { clientes: 'id_cliente', lists: 'id', compras: 'id_compras' }
 

@@ -1,4 +1,4 @@
-import type { Survey } from './adoption/survey.ts'
+import type { Survey } from './adoption/inspection.ts'
 import type { Answer, NodeInfo } from './connection.ts'
 import type { Run, SqlFlavor } from './db.ts'
 import type { Verdict } from './errors.ts'

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { mysqlVerdict } from '../../src/store/drivers/mysql-failures.ts'
-import { postgresVerdict } from '../../src/store/drivers/postgres-failures.ts'
-import { sqliteVerdict } from '../../src/store/drivers/sqlite-failures.ts'
+import { mysqlVerdict } from '../../src/store/drivers/mysql-errors.ts'
+import { postgresVerdict } from '../../src/store/drivers/postgres-errors.ts'
+import { sqliteVerdict } from '../../src/store/drivers/sqlite-errors.ts'
 import {
   additionForm,
   addUntilFull,

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { Client, cli, forEachEngine, freshDatabase, newAccount, signedIn, startServer, visibleText } from '../helper.ts'
-import { make, migrated, PASSWORD, tablesOf } from './guide-tables.ts'
+import { make, migrated, PASSWORD, tablesOf } from './legacy-tables.ts'
 
 forEachEngine('accounts are compared by their own key, byte for byte', engine => {
   const strangers = [

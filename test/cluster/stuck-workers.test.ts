@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { createWorkers, type Workers } from '../../src/files/workers.ts'
+import { createWorkers, type Workers } from '../../src/files/worker-pool.ts'
 import {
   type Ext4Disk,
   eventually,

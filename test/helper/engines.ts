@@ -1,5 +1,5 @@
 import { describe } from 'node:test'
-import { isFast } from './fast.ts'
+import { isFast } from './quick-run.ts'
 
 /** Where nothing may be skipped: `npm run test:all` of CI. */
 const isWhole = Boolean(process.env.CI) && !isFast

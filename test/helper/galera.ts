@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs'
-import { startOwnServer } from './own-server.ts'
+import { startOwnServer } from './dedicated-database.ts'
 import { freePort } from './ports.ts'
 import { type Scope, tempFolder } from './scope.ts'
 

@@ -3,7 +3,7 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { isFast } from './fast.ts'
+import { isFast } from './quick-run.ts'
 import { patiently, withinMs } from './timeouts.ts'
 
 export const root = fileURLToPath(new URL('../..', import.meta.url))

@@ -11,7 +11,7 @@ import {
   share,
   siteWithPeople,
   versionIn
-} from '../helper/people.ts'
+} from '../helper/users.ts'
 import {
   anyVersion,
   assertProblem,

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { createList, type Person, postRole, share, siteWithPeople, versionIn } from '../helper/people.ts'
+import { createList, type Person, postRole, share, siteWithPeople, versionIn } from '../helper/users.ts'
 import { anyVersion, assertProblem, forEachEngine, itemIn, listIn } from '../helper.ts'
 
 forEachEngine('ids in the API', engine => {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { createLink, createList, type Person, share, siteWithPeople, versionIn } from '../helper/people.ts'
+import { createLink, createList, type Person, share, siteWithPeople, versionIn } from '../helper/users.ts'
 import { anyVersion, assertProblem, Client, forEachEngine, itemIn, listIn, type Reply, visibleText } from '../helper.ts'
 
 const DAY_MS = 86_400_000

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { rows } from '../helper/rows.ts'
+import { rows } from '../helper/row-forms.ts'
 import {
   type Client,
   decodeHtml,

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { otherListOf, press, rowForm, rowOf, rows, undo, withItems } from '../helper/rows.ts'
+import { otherListOf, press, rowForm, rowOf, rows, undo, withItems } from '../helper/row-forms.ts'
 import { findTags, forEachEngine, type Scope, sharedSite, visibleText } from '../helper.ts'
 
 forEachEngine('the rows of a list', engine => {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Browser, Pressed } from '../../lab/workload/browser.ts'
 import { ItemPage, type Sending } from '../../lab/workload/list-page.ts'
-import { otherListOf, press, type Row, rowForm, rowOf, rows, undo, withItems } from '../helper/rows.ts'
+import { otherListOf, press, type Row, rowForm, rowOf, rows, undo, withItems } from '../helper/row-forms.ts'
 import { type Client, findInput, type Scope, sharedSite, signedIn, visibleText } from '../helper.ts'
 
 describe('the rows of a list, without scripts', () => {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { manyRows } from '../helper/fast.ts'
 import { accountIdOf, allLists, itemIds, makeList, namesOn, press } from '../helper/list-pages.ts'
+import { manyRows } from '../helper/quick-run.ts'
 import { findInput, findTags, forEachEngine, sharedSite, signedIn, visibleText } from '../helper.ts'
 
 forEachEngine('moving, copying and filling', engine => {

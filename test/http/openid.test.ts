@@ -6,10 +6,10 @@ import { before, describe, type TestContext, test } from 'node:test'
 import { inflateRawSync } from 'node:zlib'
 import { openIdCookie } from '../../src/features/openid/flow-cookie.ts'
 import { translator } from '../../src/i18n/index.ts'
-import { isFast } from '../helper/fast.ts'
 import { invite } from '../helper/invitations.ts'
 import { type Mailbox, newMailbox } from '../helper/mailbox.ts'
 import { answerAtProvider, type OpenIdProvider, startOpenIdProvider } from '../helper/openid.ts'
+import { isFast } from '../helper/quick-run.ts'
 import {
   Client,
   type Engine,

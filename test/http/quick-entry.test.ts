@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { pressOffer, rowOf, rows, undo } from '../helper/rows.ts'
+import { pressOffer, rowOf, rows, undo } from '../helper/row-forms.ts'
 import { type Client, eventually, firstReleasesForm, quickForm, sharedSite, signedIn, visibleText } from '../helper.ts'
 
 const listText = async (client: Client) => visibleText((await client.get('/carrinho/')).text)

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { createLink, createList, deleteAccount, postRole, share, siteWithPeople, versionIn } from '../helper/people.ts'
+import { createLink, createList, deleteAccount, postRole, share, siteWithPeople, versionIn } from '../helper/users.ts'
 import { anyVersion, assertProblem, Client, eventually, forEachEngine, listIn, visibleText } from '../helper.ts'
 
 forEachEngine('links to a list', engine => {

@@ -4,8 +4,8 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { describe, test } from 'node:test'
-import { createLink, type Person, siteWithPeople } from '../helper/people.ts'
 import type { Reply } from '../helper/requests.ts'
+import { createLink, type Person, siteWithPeople } from '../helper/users.ts'
 
 /** For each request, a line for each row that it wrote to `changes`: kind, key, digest and detail. */
 type StoredRows = Record<string, string[]>

@@ -9,7 +9,7 @@ import {
   share,
   siteWithPeople,
   versionIn
-} from '../helper/people.ts'
+} from '../helper/users.ts'
 import { anyVersion, assertProblem, forEachEngine, itemIn, listIn, namesOf } from '../helper.ts'
 
 forEachEngine('the undo of a move to a list that the user cannot write on', engine => {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { findForm, getForm, readForms } from '../../lab/workload/forms.ts'
 import { ItemPage, ListPage } from '../../lab/workload/list-page.ts'
-import { readTold } from '../../lab/workload/told.ts'
+import { readTold } from '../../lab/workload/write-result.ts'
 
 /** As the list's page has them: some buttons of the log-out form, and the fields that add, belong to the rows' form. */
 const page = `<body data-user="7">

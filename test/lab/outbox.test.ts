@@ -7,7 +7,7 @@ import { checkLedger } from '../../lab/checker/ledger.ts'
 import type { Line } from '../../lab/workload/history.ts'
 import { ListPage, type Row } from '../../lab/workload/list-page.ts'
 import { Outbox, type Write } from '../../lab/workload/outbox.ts'
-import { Visitor } from '../../lab/workload/visitor.ts'
+import { Visitor } from '../../lab/workload/session.ts'
 
 const page = () =>
   new ListPage(

@@ -19,7 +19,7 @@ import { entryForm, itemForm, quickForm } from '../../src/lists/items/schema.ts'
 import { listForm } from '../../src/lists/schema.ts'
 import type { AnyForm, FormField } from '../../src/shared/form-schema.ts'
 import { siteWithMail } from '../helper/mailbox.ts'
-import { rows } from '../helper/rows.ts'
+import { rows } from '../helper/row-forms.ts'
 import {
   type Attributes,
   Client,

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { createList, deleteAccount, share, siteWithPeople, versionIn } from '../helper/people.ts'
+import { createList, deleteAccount, share, siteWithPeople, versionIn } from '../helper/users.ts'
 import { anyVersion, eventually, forEachEngine, patiently } from '../helper.ts'
 
 const ITEMS = 10_000

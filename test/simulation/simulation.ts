@@ -1,11 +1,11 @@
 import type { Device } from './browser/device.ts'
 import { flushTasks, START_TIME } from './clock.ts'
-import { createShopper, OWNERS, runStep } from './events.ts'
+import { Others } from './desktop-users.ts'
 import type { Violation } from './ledger.ts'
-import { Others } from './others.ts'
 import { Random } from './random.ts'
 import * as screen from './screen.ts'
 import { startSite } from './site.ts'
+import { createShopper, OWNERS, runStep } from './step-runner.ts'
 import type { Plan, User } from './steps.ts'
 import { World } from './world.ts'
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { oneStore } from '../helper/one-store.ts'
+import { oneStore } from '../helper/store-fixture.ts'
 import { forEachEngine, freshDatabase, portOf, tcpProxy } from '../helper.ts'
 
 forEachEngine(

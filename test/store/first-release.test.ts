@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { test } from 'node:test'
 import { gunzipSync } from 'node:zlib'
-import { backUp } from '../../src/store/drivers/embedded-file.ts'
+import { backUp } from '../../src/store/drivers/sqlite-file.ts'
 import { freshDatabase, migrate, root, tempFolder } from '../helper.ts'
 
 /** `test/store/release-0.1.0` has the files of its server that was stopped in order: one account, three items. */

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { ListAccess } from '../../src/lists/access.ts'
-import { cases } from '../helper/fast.ts'
 import { fc } from '../helper/fast-check.ts'
 import { family, thing } from '../helper/list-fixtures.ts'
+import { cases } from '../helper/quick-run.ts'
 import { forEachEngine } from '../helper.ts'
 
 /** What the model knows of an item. */

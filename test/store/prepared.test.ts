@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { oneStore } from '../helper/one-store.ts'
+import { oneStore } from '../helper/store-fixture.ts'
 import { addItem, content, forEachEngine, freshDatabase, type Scope } from '../helper.ts'
 
 /** What a statement was prepared for may be gone, or may have changed, by the next time that it is run. */

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { localPath } from '../../src/http/request/local-path.ts'
-import { cases } from '../helper/fast.ts'
 import { fc } from '../helper/fast-check.ts'
+import { cases } from '../helper/quick-run.ts'
 
 const site = 'https://shop.example'
 

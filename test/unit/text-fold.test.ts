@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { fold } from '../../src/shared/text.ts'
-import { cases } from '../helper/fast.ts'
 import { fc } from '../helper/fast-check.ts'
+import { cases } from '../helper/quick-run.ts'
 
 describe('a folded name', () => {
   const same = [

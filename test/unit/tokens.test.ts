@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { randomBytes } from 'node:crypto'
 import { describe, test } from 'node:test'
 import { isWholeToken, SECRET_BYTES, tokenFrom } from '../../src/accounts/tokens/service.ts'
-import { cases } from '../helper/fast.ts'
 import { fc } from '../helper/fast-check.ts'
+import { cases } from '../helper/quick-run.ts'
 
 const newToken = () => tokenFrom(randomBytes(SECRET_BYTES))
 

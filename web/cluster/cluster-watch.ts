@@ -1,10 +1,10 @@
 import { get, setText } from '../shared/dom.ts'
 import { say } from '../shared/texts.ts'
 import type { Fault } from './fault-list.ts'
+import { whole } from './formats.ts'
 import { absenceFinder, type Gap, gapFinder } from './gaps.ts'
 import { letter, markMaker, number } from './marks.ts'
-import { whole } from './numbers.ts'
-import { type Identity, type Question, startAsking } from './questions.ts'
+import { type Identity, type Question, startAsking } from './prober.ts'
 
 /** Slower answers count as gaps: a person notices them. */
 const slowMs = 600

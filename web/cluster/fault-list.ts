@@ -1,7 +1,7 @@
 import { get, make } from '../shared/dom.ts'
 import { say } from '../shared/texts.ts'
+import { clock } from './formats.ts'
 import { compared, type Result, signs } from './ledger.ts'
-import { clock } from './numbers.ts'
 
 const kept = 6
 

@@ -1,9 +1,9 @@
 import { get, make, setText } from '../shared/dom.ts'
 import { type MessageKey, say } from '../shared/texts.ts'
 import type { Fault } from './fault-list.ts'
+import { clock, whole } from './formats.ts'
 import { compared, signs } from './ledger.ts'
-import { clock, whole } from './numbers.ts'
-import { type CheckedResult, createWriter, type LedgerView, type Writer } from './writer.ts'
+import { type CheckedResult, createWriter, type LedgerView, type Writer } from './ledger-writer.ts'
 
 const shownItems = 6
 

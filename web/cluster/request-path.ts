@@ -1,8 +1,8 @@
 import { get, setText } from '../shared/dom.ts'
 import { say } from '../shared/texts.ts'
-import { chip } from './chip.ts'
+import { chip } from './badge.ts'
 import type { Mark } from './marks.ts'
-import type { Identity } from './questions.ts'
+import type { Identity } from './prober.ts'
 
 /** The way of the latest answer: address, balancer, web server, database node. */
 class RequestPath extends HTMLElement {

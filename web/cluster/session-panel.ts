@@ -1,6 +1,6 @@
 import { get, setText } from '../shared/dom.ts'
 import { say } from '../shared/texts.ts'
-import { whole } from './numbers.ts'
+import { whole } from './formats.ts'
 
 export interface Session {
   madeOn: string

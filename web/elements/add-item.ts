@@ -1,11 +1,11 @@
 import { type Entry, findTextError, type NewRow, newEntry, versionOf } from '../outbox/entry.ts'
-import { outbox } from '../outbox/page.ts'
+import { outbox } from '../outbox/page-outbox.ts'
 import { fieldsOf } from '../shared/account.ts'
 import { isComposing } from '../shared/composing.ts'
 import { get, make } from '../shared/dom.ts'
 import { say } from '../shared/texts.ts'
 import type { ItemList } from './item-list.ts'
-import type { Offer } from './list-changes.ts'
+import type { Offer } from './list-actions.ts'
 import { toast } from './toast-region.ts'
 
 /** After this long, the form shows that it is still sending. */

@@ -1,14 +1,14 @@
 import { mustFollow } from '../outbox/dependencies.ts'
 import { findMissing, type ListCopy } from '../outbox/effects.ts'
 import { isReceipt, newEntry } from '../outbox/entry.ts'
-import { onOutboxChange, outbox, pageRequestedAt, pruneReceipts } from '../outbox/page.ts'
+import { onOutboxChange, outbox, pageRequestedAt, pruneReceipts } from '../outbox/page-outbox.ts'
 import { get, parsePage, setText } from '../shared/dom.ts'
 import { isOurPage, requestSite, sleep } from '../shared/request.ts'
 import { say } from '../shared/texts.ts'
-import { markWaiting, showEntries } from './entry-effects.ts'
 import { boxIn, rowOf, typeIn } from './item-rows.ts'
-import { describeChange, seenOn } from './others.ts'
-import { holdRows } from './steady-rows.ts'
+import { markWaiting, showEntries } from './optimistic-updates.ts'
+import { describeChange, seenOn } from './remote-changes.ts'
+import { holdRows } from './scroll-anchor.ts'
 
 const TIMEOUT_MS = 10_000
 /** How long an addition waits for a tick of its item. */

@@ -8,20 +8,20 @@ import {
   outbox,
   pageRequestedAt,
   pruneReceipts
-} from '../outbox/page.ts'
+} from '../outbox/page-outbox.ts'
 import { accountOfPage } from '../shared/account.ts'
 import { make, parsePage, setText } from '../shared/dom.ts'
 import type { ListVersion } from '../shared/probe.ts'
 import { sleep, withJitter } from '../shared/request.ts'
 import { isWriting, reloadWithDraft } from './draft.ts'
-import { fillBasket, markWaiting, showEntries } from './entry-effects.ts'
 import { ItemPanel } from './item-panel.ts'
 import { amountIn, keepFocus, rowOf } from './item-rows.ts'
-import { ListChanges } from './list-changes.ts'
+import { ListChanges } from './list-actions.ts'
 import { fetchListPage, showSurroundings } from './list-page.ts'
-import { describeChange, seenOn } from './others.ts'
+import { fillBasket, markWaiting, showEntries } from './optimistic-updates.ts'
+import { describeChange, seenOn } from './remote-changes.ts'
+import { holdRows } from './scroll-anchor.ts'
 import type { filterByShop } from './shop-filter.ts'
-import { holdRows } from './steady-rows.ts'
 import { TapGuard } from './tap-guard.ts'
 
 const MORPH_TIMEOUT_MS = 10_000

@@ -1,13 +1,13 @@
 // The notices above a list (`#questions`). Each stays until its cause is gone or the user has dealt with it.
 
 import { type Entry, isPending } from '../outbox/entry.ts'
-import { goToLogin, onOutboxChange, outbox, store } from '../outbox/page.ts'
+import { goToLogin, onOutboxChange, outbox, store } from '../outbox/page-outbox.ts'
 import { isHeld, isStuck } from '../outbox/schedule.ts'
 import { isSharedComputer } from '../shared/account.ts'
 import { get, make, makeButton } from '../shared/dom.ts'
 import type { SiteState } from '../shared/probe.ts'
 import { languageOfPage, say } from '../shared/texts.ts'
-import type { Offer } from './list-changes.ts'
+import type { Offer } from './list-actions.ts'
 
 /** With so many notices, one button dismisses them all. */
 const MANY_NOTICES = 3

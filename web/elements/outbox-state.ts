@@ -1,4 +1,4 @@
-import { onOutboxChange, outbox } from '../outbox/page.ts'
+import { onOutboxChange, outbox } from '../outbox/page-outbox.ts'
 import { isHeld } from '../outbox/schedule.ts'
 import { setText } from '../shared/dom.ts'
 import { say } from '../shared/texts.ts'

@@ -1,8 +1,8 @@
 // The page for demonstrations: who answers, by which way, and whether anything that was acknowledged is missing.
 
-import '../cluster/answer-strip.ts'
-import '../cluster/answer-pulse.ts'
-import '../cluster/answer-shares.ts'
+import '../cluster/response-strip.ts'
+import '../cluster/response-status.ts'
+import '../cluster/response-shares.ts'
 import '../cluster/request-path.ts'
 import '../cluster/slow-nodes.ts'
 import '../cluster/fault-list.ts'

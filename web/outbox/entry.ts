@@ -1,4 +1,4 @@
-import { mintKey } from '../shared/keys.ts'
+import { mintKey } from '../shared/idempotency-key.ts'
 import type { Json } from '../shared/request.ts'
 
 /**

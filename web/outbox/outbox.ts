@@ -1,8 +1,8 @@
 import { withJitter } from '../shared/request.ts'
 import { type Entry, findTextError, isPending, isReceipt, type Outcome } from './entry.ts'
 import { findNext, isStuck } from './schedule.ts'
-import { discard, resolveLateReferences, settle } from './settling.ts'
 import type { EntryStore } from './storage.ts'
+import { discard, resolveLateReferences, settle } from './transitions.ts'
 import { deliver, type TokenHolder } from './transport.ts'
 
 /** After this long without a response, the page says that the change is waiting. */

@@ -10,7 +10,7 @@ import type { Suggestion } from '../../lists/suggestions/service.ts'
 import { badRequest } from '../../shared/errors.ts'
 import { type RawForm, typed } from '../../shared/form-schema.ts'
 import { isFarLonger, MAX_TEXT } from '../../shared/text.ts'
-import { type Forgetful, forgetNames } from './forgetting.ts'
+import { type Forgetful, forgetNames } from './remove-names.ts'
 
 const ADDRESS = '/sugestoes'
 /** Browsers are sent on to the regulars of their first list. */

@@ -15,7 +15,7 @@ import { parseMoment } from '../../lists/suggestions/schema.ts'
 import { newKey } from '../../shared/crypto.ts'
 import { badRequest, notFound } from '../../shared/errors.ts'
 import type { AnyForm, RawForm } from '../../shared/form-schema.ts'
-import { type Forgetful, forgetNames } from './forgetting.ts'
+import { type Forgetful, forgetNames } from './remove-names.ts'
 
 const PAGE = '/habituais'
 /** Names on one page; the others are found by writing. */

@@ -13,7 +13,7 @@ import { bodies } from './bodies.ts'
 import { document } from './openapi.ts'
 import { describeProblem, Problem, problemSchema, toProblem } from './problem.ts'
 import { refuseInProgress } from './request.ts'
-import { validation } from './schemas.ts'
+import { validation } from './validation.ts'
 
 export const API = '/api/v1'
 

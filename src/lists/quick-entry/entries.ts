@@ -6,9 +6,9 @@
 import { type FieldError, fail } from '../../shared/field-error.ts'
 import { fold, hasControl, isLonger, isVisible, withoutUnseen } from '../../shared/text.ts'
 import { cellsIn, readCells, type Table, tableOf } from './cells.ts'
+import { messageIn } from './chat-messages.ts'
 import { bare, checkTexts, type Entry, NOT_SEVERAL, type Own, readLine, readSeveral } from './line.ts'
 import { areNumbered, onlyMarks, unmarked } from './marks.ts'
-import { messageIn } from './messages.ts'
 import { type Heading, headingOf } from './shops.ts'
 
 /** The longest line. Parsing takes time up to the square of its length. */

@@ -4,7 +4,7 @@ import { ONE } from '../items/quantity.ts'
 import { joinShops, splitShops } from '../shops/shop-names.ts'
 import { readAmount } from './amount.ts'
 import { onlyMarks, tickAlone, unmarked, withoutEmphasis, withoutNumber } from './marks.ts'
-import { type Parts, partsOf } from './several.ts'
+import { type Parts, partsOf } from './multi-item.ts'
 import { divide, type KnownShops, shopsOfAll, withSign } from './shops.ts'
 import { prepositions, verbs } from './words.ts'
 

@@ -1,5 +1,5 @@
 import type { RunStatement } from '../dialect.ts'
-import type { FoundTable, GuideTable, Repair } from './survey.ts'
+import type { FoundTable, GuideTable, Repair } from './inspection.ts'
 
 /** What `migrate` mends in the same way on each database. */
 

@@ -3,8 +3,8 @@ import type { DatabaseLimits } from '../../config/config.ts'
 import type { ServerDatabase } from '../../config/database-url.ts'
 import type { Answer, Connection, NodeInfo, RunOptions } from '../connection.ts'
 import { NoConnection } from '../pool/errors.ts'
-import { isOutOfStatements } from './mysql-failures.ts'
-import { answerWithin, openWire, query, SELECT, SESSION, type Wire } from './mysql-wire.ts'
+import { isOutOfStatements } from './mysql-errors.ts'
+import { answerWithin, openWire, query, SELECT, SESSION, type Wire } from './mysql-link.ts'
 import { IDLE_TRANSACTION_SECONDS, ServerConnection, SIGN_OF_LIFE } from './server-connection.ts'
 
 /**

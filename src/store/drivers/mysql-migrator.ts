@@ -1,11 +1,11 @@
 import type { DatabaseLimits } from '../../config/config.ts'
 import type { ServerDatabase } from '../../config/database-url.ts'
 import { Refusal } from '../../shared/errors.ts'
-import { surveyMysql } from '../adoption/survey-mysql.ts'
+import { surveyMysql } from '../adoption/inspect-mysql.ts'
 import type { Migrator, RunStatement } from '../dialect.ts'
 import { leaseLock } from './lease-lock.ts'
-import { isWaitTimeout, mysqlVerdict } from './mysql-failures.ts'
-import { openWire, query, SESSION, type Wire } from './mysql-wire.ts'
+import { isWaitTimeout, mysqlVerdict } from './mysql-errors.ts'
+import { openWire, query, SESSION, type Wire } from './mysql-link.ts'
 
 /** Altering a large table takes its time. */
 const MIGRATION_MS = 30 * 60_000

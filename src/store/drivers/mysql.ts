@@ -6,11 +6,11 @@ import type { ServerDatabase } from '../../config/database-url.ts'
 import { passFailures, type SqlFlavor } from '../db.ts'
 import type { Dialect } from '../dialect.ts'
 import type { StoreEvents } from '../events.ts'
-import { findSlowNodes } from './galera-flow.ts'
+import { findSlowNodes } from './galera-flow-control.ts'
 import { connect } from './mysql-connection.ts'
-import { isWaitTimeout, leavesConnectionSound, mysqlBroke, mysqlVerdict } from './mysql-failures.ts'
+import { isWaitTimeout, leavesConnectionSound, mysqlBroke, mysqlVerdict } from './mysql-errors.ts'
 import { mysqlMigrator } from './mysql-migrator.ts'
-import { Pooled, SLOW_CONNECT_MS } from './pooled.ts'
+import { Pooled, SLOW_CONNECT_MS } from './pooled-driver.ts'
 
 interface MysqlOptions {
   database: ServerDatabase

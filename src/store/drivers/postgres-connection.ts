@@ -4,10 +4,10 @@ import type { DatabaseLimits } from '../../config/config.ts'
 import type { ServerDatabase } from '../../config/database-url.ts'
 import type { Answer, Connection, NodeInfo } from '../connection.ts'
 import { ConnectionLost, NoConnection } from '../pool/errors.ts'
-import { bounded } from './bounded.ts'
-import { isSqlState, loginMistake } from './postgres-failures.ts'
+import { isSqlState, loginMistake } from './postgres-errors.ts'
 import { IDLE_TRANSACTION_SECONDS, ServerConnection, SIGN_OF_LIFE } from './server-connection.ts'
 import { refuseOld } from './server-version.ts'
+import { bounded } from './statement-timeout.ts'
 import { tlsOptions, withOptionalTls } from './tls.ts'
 
 /** pgpool keeps a statement that begins with a comment on the primary; to PostgreSQL it is only a comment. */

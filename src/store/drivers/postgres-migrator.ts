@@ -1,10 +1,10 @@
 import type { DatabaseLimits } from '../../config/config.ts'
 import type { ServerDatabase } from '../../config/database-url.ts'
 import { Refusal } from '../../shared/errors.ts'
-import { surveyPostgres } from '../adoption/survey-postgres.ts'
+import { surveyPostgres } from '../adoption/inspect-postgres.ts'
 import type { Migrator, RunStatement } from '../dialect.ts'
 import { connect, giveUpTransactions, ON_PRIMARY } from './postgres-connection.ts'
-import { isLockTimeout } from './postgres-failures.ts'
+import { isLockTimeout } from './postgres-errors.ts'
 
 const MIGRATION_MS = 30 * 60_000
 /** Longest wait for another migration, and for others to let go of a table. */

@@ -4,9 +4,9 @@ import { DatabaseSync, type StatementSyncInstance } from '@photostructure/sqlite
 import { ConfigError } from '../../shared/errors.ts'
 import type { Answer } from '../connection.ts'
 import type { QueryContext } from '../query-context.ts'
-import { assertWritable, isReadOnly, makePrivate } from './embedded-file.ts'
 import { networkDriveOf } from './network-drive.ts'
-import { isNoRoom, named } from './sqlite-failures.ts'
+import { isNoRoom, named } from './sqlite-errors.ts'
+import { assertWritable, isReadOnly, makePrivate } from './sqlite-file.ts'
 
 /** The one node there is, in headers and pages. */
 export const NODE = 'embedded'

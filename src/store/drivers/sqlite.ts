@@ -3,14 +3,14 @@ import { SQLiteAsyncDialect, SQLitePreparedQuery } from 'drizzle-orm/sqlite-core
 import { drizzle, type SqliteRemoteDatabase } from 'drizzle-orm/sqlite-proxy'
 import type { DatabaseLimits } from '../../config/config.ts'
 import type { EmbeddedDatabase } from '../../config/database-url.ts'
-import { surveySqlite } from '../adoption/survey-sqlite.ts'
+import { surveySqlite } from '../adoption/inspect-sqlite.ts'
 import { passFailures, type Run, type SqlFlavor } from '../db.ts'
 import type { Dialect, RunStatement } from '../dialect.ts'
 import type { StoreEvents } from '../events.ts'
 import type { QueryContext } from '../query-context.ts'
-import { isReadOnly } from './embedded-file.ts'
 import { connect, NODE, type SqliteConnection } from './sqlite-connection.ts'
-import { sqliteBroke, sqliteVerdict } from './sqlite-failures.ts'
+import { sqliteBroke, sqliteVerdict } from './sqlite-errors.ts'
+import { isReadOnly } from './sqlite-file.ts'
 
 interface SqliteOptions {
   database: EmbeddedDatabase

@@ -1,6 +1,6 @@
 import { type Clock, realClock, type Timer } from './clock.ts'
 import { NoConnection, StatementTimeout } from './errors.ts'
-import { NodeWatch } from './node-watch.ts'
+import { NodeWatch } from './node-monitor.ts'
 import { Opener } from './opener.ts'
 import type { Asker, Connection, PoolEvents, PoolGauges } from './types.ts'
 

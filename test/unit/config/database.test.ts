@@ -6,10 +6,10 @@ import { describe, test } from 'node:test'
 import { rootCertificates } from 'node:tls'
 import { readConfig } from '../../../src/config/config.ts'
 import type { ServerDatabase } from '../../../src/config/database-url.ts'
-import { cases } from '../../helper/fast.ts'
 import { fc } from '../../helper/fast-check.ts'
+import { cases } from '../../helper/quick-run.ts'
 import { cli, type Env, ownProcess, tempFolder } from '../../helper.ts'
-import { mistakesOf, secret } from './mistakes.ts'
+import { mistakesOf, secret } from './config-errors.ts'
 
 function databaseOf(env: Env): ServerDatabase {
   const { database } = readConfig({ SESSION_SECRET: secret, ...env })

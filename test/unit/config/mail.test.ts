@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { readConfig } from '../../../src/config/config.ts'
 import type { Env } from '../../helper.ts'
-import { mistakesOf } from './mistakes.ts'
+import { mistakesOf } from './config-errors.ts'
 
 describe('mail', () => {
   const SMTP_URL = 'smtps://ana:hunter2-very-secret@mail.example'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { readConfig } from '../../../src/config/config.ts'
-import { mistakesOf, secret } from './mistakes.ts'
+import { mistakesOf, secret } from './config-errors.ts'
 
 test('a provider to sign in with has all of its variables, or none, and its secret is told nobody', () => {
   const whole = {

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { describe, test } from 'node:test'
 import { type Config, readConfig } from '../../../src/config/config.ts'
 import { cli, type Env, eventually, freePort, ownProcess, request, startServer, tempFolder } from '../../helper.ts'
-import { mistakesOf, secret } from './mistakes.ts'
+import { mistakesOf, secret } from './config-errors.ts'
 
 describe('a wrong value', () => {
   test('ends the start with 2 and one line per mistake, naming the variable', ownProcess, async t => {

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { describe, test } from 'node:test'
 import { decodeFile } from '../../../src/lists/import-export/parsers/decode.ts'
 import { root } from '../../helper.ts'
-import { read, shown, told } from './reading.ts'
+import { read, shown, told } from './parse-helpers.ts'
 
 const folder = join(root, 'test/unit/formats/files')
 

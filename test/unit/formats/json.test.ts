@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { readLists } from '../../../src/lists/import-export/parsers/parse.ts'
-import { read, shown, told } from './reading.ts'
+import { read, shown, told } from './parse-helpers.ts'
 
 const readJson = (json: unknown) => read(JSON.stringify(json, null, 2))
 

@@ -5,7 +5,7 @@ import { tableIn } from '../../../src/lists/import-export/parsers/table.ts'
 import { MAX_FILE, MAX_LINES } from '../../../src/lists/import-export/types.ts'
 import { MAX_ITEMS } from '../../../src/lists/items/schema.ts'
 import { listForm } from '../../../src/lists/schema.ts'
-import { read, told } from './reading.ts'
+import { read, told } from './parse-helpers.ts'
 
 const refusal = (text: string) => {
   const file = readLists(text)

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { languages, translator } from '../../../src/i18n/index.ts'
-import { read, shown, told } from './reading.ts'
+import { read, shown, told } from './parse-helpers.ts'
 
 const rows = (...lines: string[]) => lines.join('\r\n')
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { read, shown, told } from './reading.ts'
+import { read, shown, told } from './parse-helpers.ts'
 
 describe('a text', () => {
   test('is read as one writes items, with its title as the name of the list', () => {

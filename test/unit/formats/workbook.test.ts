@@ -6,7 +6,7 @@ import { type CellValue, writeXlsx } from 'hucre/xlsx'
 import { decodeFile } from '../../../src/lists/import-export/parsers/decode.ts'
 import { MAX_ITEMS } from '../../../src/lists/items/schema.ts'
 import { root } from '../../helper.ts'
-import { read, shown, told } from './reading.ts'
+import { read, shown, told } from './parse-helpers.ts'
 
 async function readWorkbook(...sheets: { name: string; rows: CellValue[][]; hidden?: boolean }[]) {
   const decoded = await decodeFile(await writeXlsx({ sheets }))

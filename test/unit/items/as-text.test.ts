@@ -6,8 +6,8 @@ import { readEntries } from '../../../src/lists/quick-entry/entries.ts'
 import { listAsText, type TextItem } from '../../../src/lists/quick-entry/format.ts'
 import { betterSpelled, shopsKey } from '../../../src/lists/shops/shop-names.ts'
 import { hasControl, isVisible, withoutUnseen } from '../../../src/shared/text.ts'
-import { cases } from '../../helper/fast.ts'
 import { fc } from '../../helper/fast-check.ts'
+import { cases } from '../../helper/quick-run.ts'
 
 const item = (name: string, more: Partial<TextItem> = {}): TextItem => ({
   name,

@@ -11,8 +11,8 @@ import {
   thousandthsOf,
   wholeOf
 } from '../../../src/lists/items/quantity.ts'
-import { cases } from '../../helper/fast.ts'
 import { fc } from '../../helper/fast-check.ts'
+import { cases } from '../../helper/quick-run.ts'
 
 const possible = fc.integer({ min: 1, max: MAX_QUANTITY * ONE })
 

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { HOLD, MAX_ORDERED, nextOrder, type Trip, tripsOf } from '../../../src/lists/shops/shop-order.ts'
-import { cases } from '../../helper/fast.ts'
 import { fc } from '../../helper/fast-check.ts'
+import { cases } from '../../helper/quick-run.ts'
 
 const minute = 60_000
 const day = 24 * 60 * minute

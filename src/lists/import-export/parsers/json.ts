@@ -1,7 +1,7 @@
 import type { FileList, NotRead, ReadFile } from '../types.ts'
 import { type Gathering, gathering } from './collector.ts'
 import { addAll, isObject, type Json, objectsIn, text } from './json-items.ts'
-import { listsOfApps } from './json-of-apps.ts'
+import { listsOfApps } from './json-other-apps.ts'
 
 /** Lists in our own JSON: what we write, what the API and `GET /carrinho/` answer, and the copy of all of an account's data. */
 

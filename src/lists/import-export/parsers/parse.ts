@@ -3,9 +3,9 @@ import { MAX_FILE, MAX_LINES, MAX_MB, type NotRead, type ReadFile, type ReadOpti
 import { asListName, tooMany } from './collector.ts'
 import { readJson } from './json.ts'
 import { readText } from './plain-text.ts'
-import { readTable } from './rows.ts'
 import { type Sheet, sheetsIn } from './sheets.ts'
 import { tableIn } from './table.ts'
+import { readTable } from './table-rows.ts'
 
 /** Assistants and Markdown put it around CSV and JSON. */
 const fence = /^```.*$/gm

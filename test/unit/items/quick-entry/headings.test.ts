@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { errorsOf, readAll, see } from './reading.ts'
+import { errorsOf, readAll, see } from './entry-helpers.ts'
 
 test('the shop of a line goes before that of the heading', () => {
   see('sal\n# Lidl\npão\nleite @Aldi', '|sal', '|pão|Lidl', '|leite|Aldi')

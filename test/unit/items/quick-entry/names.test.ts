@@ -1,5 +1,5 @@
 import { test } from 'node:test'
-import { see, seeEach } from './reading.ts'
+import { see, seeEach } from './entry-helpers.ts'
 
 test('what is quoted is the name, and marks of emphasis are no part of it', () => {
   seeEach({

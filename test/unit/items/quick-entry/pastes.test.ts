@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { MAX_LINE, MAX_LINES } from '../../../../src/lists/quick-entry/entries.ts'
 import { MAX_TEXT } from '../../../../src/shared/text.ts'
-import { errorsOf, readAll, see } from './reading.ts'
+import { errorsOf, readAll, see } from './entry-helpers.ts'
 
 test('a list that Mealie copied is read', () => {
   see(

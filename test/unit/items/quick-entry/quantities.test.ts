@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { readAll, seeEach } from './reading.ts'
+import { readAll, seeEach } from './entry-helpers.ts'
 
 test('a quantity stands before the name, with a unit or without', () => {
   seeEach({

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { readEntries } from '../../../../src/lists/quick-entry/entries.ts'
 import { splitShops } from '../../../../src/lists/shops/shop-names.ts'
-import { seeEach, shown } from './reading.ts'
+import { seeEach, shown } from './entry-helpers.ts'
 
 test('a shop stands behind an at sign, before the item or after it', () => {
   seeEach({

@@ -1,6 +1,6 @@
 import type { Line } from '../workload/history.ts'
 import { groupBy } from './group.ts'
-import { followItem, type Moment, type State } from './orders.ts'
+import { followItem, type Moment, type State } from './linearisations.ts'
 import { gatherWrites, type Write } from './writes.ts'
 
 /** All that was written of an item, and what it may be at any time. */

@@ -1,6 +1,6 @@
 import { setText } from '../shared/dom.ts'
 import { say } from '../shared/texts.ts'
-import { tenths, whole } from './numbers.ts'
+import { tenths, whole } from './formats.ts'
 
 interface Pulse {
   isPaused: boolean

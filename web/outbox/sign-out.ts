@@ -1,7 +1,7 @@
 import { endsSession } from '../shared/account.ts'
 import { sleep } from '../shared/request.ts'
 import { isReceipt } from './entry.ts'
-import { deleteReceipts, outbox, store } from './page.ts'
+import { deleteReceipts, outbox, store } from './page-outbox.ts'
 
 /** How long signing out waits for the outbox. */
 const SEND_TIMEOUT_MS = 5_000

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { translator } from '../../src/i18n/index.ts'
-import { otherListOf, press, type Row, rowForm, rowOf, withItems } from '../helper/rows.ts'
+import { otherListOf, press, type Row, rowForm, rowOf, withItems } from '../helper/row-forms.ts'
 import { type Client, findTags, type Scope, sharedSite, signedIn, visibleText } from '../helper.ts'
 
 describe('the rows of a list, without scripts, where one has to log in', () => {

@@ -1,8 +1,8 @@
 import { get, make, setText } from '../shared/dom.ts'
 import { say } from '../shared/texts.ts'
-import { chip } from './chip.ts'
+import { chip } from './badge.ts'
+import { percent, whole } from './formats.ts'
 import type { Mark } from './marks.ts'
-import { percent, whole } from './numbers.ts'
 
 interface Tally {
   mark: Mark

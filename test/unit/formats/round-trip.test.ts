@@ -6,8 +6,8 @@ import type { FileItem, FileList } from '../../../src/lists/import-export/types.
 import { type FileFormat, fileFormats, writeLists } from '../../../src/lists/import-export/writers/write.ts'
 import { MAX_QUANTITY, ONE, readUnit, unitFor } from '../../../src/lists/items/quantity.ts'
 import { hasControl, isVisible, withoutUnseen } from '../../../src/shared/text.ts'
-import { cases } from '../../helper/fast.ts'
 import { fc } from '../../helper/fast-check.ts'
+import { cases } from '../../helper/quick-run.ts'
 
 const item = (type: string, more: Partial<FileItem> = {}): FileItem => ({
   type,

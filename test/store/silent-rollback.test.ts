@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { ownList } from '../../src/lists/access.ts'
 import { cartRules } from '../../src/lists/items/service.ts'
-import { oneStore } from '../helper/one-store.ts'
+import { oneStore } from '../helper/store-fixture.ts'
 import { content, forEachEngine, freshDatabase, tcpProxy } from '../helper.ts'
 
 /** The command of MySQL's protocol. */

@@ -1,5 +1,4 @@
 import type { RunStatement } from '../dialect.ts'
-import { nullRepairs, uniqueRepairs } from './repairs.ts'
 import {
   columnOf,
   commonObstacles,
@@ -8,7 +7,8 @@ import {
   idObstacles,
   type Repair,
   type Survey
-} from './survey.ts'
+} from './inspection.ts'
+import { nullRepairs, uniqueRepairs } from './repairs.ts'
 
 const quote = (name: string) => `"${name.replaceAll('"', '""')}"`
 

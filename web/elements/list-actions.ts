@@ -1,7 +1,7 @@
 import { MAX_QUANTITY, ONE } from '../../src/lists/items/quantity.ts'
 import { effectsOfUndo } from '../outbox/effects.ts'
 import { type Entry, type EntryContent, newEntry, versionOf } from '../outbox/entry.ts'
-import { hasUnstoredEntries, outbox, store } from '../outbox/page.ts'
+import { hasUnstoredEntries, outbox, store } from '../outbox/page-outbox.ts'
 import type { Json } from '../shared/request.ts'
 import { say } from '../shared/texts.ts'
 import type { showEditor } from './item-editor.ts'

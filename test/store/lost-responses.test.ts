@@ -5,7 +5,7 @@ import { historyRules } from '../../src/lists/history/service.ts'
 import { cartRules } from '../../src/lists/items/service.ts'
 import { listRules } from '../../src/lists/service.ts'
 import { thing, versionOf } from '../helper/list-fixtures.ts'
-import { oneStore } from '../helper/one-store.ts'
+import { oneStore } from '../helper/store-fixture.ts'
 import { forEachEngine, freshDatabase, tcpProxy } from '../helper.ts'
 
 forEachEngine(

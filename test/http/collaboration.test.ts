@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { accept, invite, join, signedInAs } from '../helper/invitations.ts'
-import { rowForm, rowOf } from '../helper/rows.ts'
+import { rowForm, rowOf } from '../helper/row-forms.ts'
 import {
   type Client,
   decodeHtml,

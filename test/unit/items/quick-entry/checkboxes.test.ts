@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { readEntries } from '../../../../src/lists/quick-entry/entries.ts'
-import { errorsOf, readAll, see } from './reading.ts'
+import { errorsOf, readAll, see } from './entry-helpers.ts'
 
 test('boxes of any program are taken off, and what was ticked there is ticked', () => {
   const ticked =

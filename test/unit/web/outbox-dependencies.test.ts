@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { mustFollow } from '../../../web/outbox/dependencies.ts'
-import { settle } from '../../../web/outbox/settling.ts'
+import { settle } from '../../../web/outbox/transitions.ts'
 
 const common = { account: '1', list: '/listas/1', at: 0 }
 

@@ -5,8 +5,8 @@ import { isQuantity, MAX_UNIT } from '../../../src/lists/items/quantity.ts'
 import { MAX_NOTE } from '../../../src/lists/quick-entry/entries.ts'
 import { MAX_NAME } from '../../../src/lists/schema.ts'
 import { isVisible, lengthOf, MAX_TEXT } from '../../../src/shared/text.ts'
-import { cases } from '../../helper/fast.ts'
 import { fc } from '../../helper/fast-check.ts'
+import { cases } from '../../helper/quick-run.ts'
 
 /** `W` is a word of its own each time. */
 const shapes = {

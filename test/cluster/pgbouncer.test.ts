@@ -4,8 +4,8 @@ import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import pg from 'pg'
-import { oneStore } from '../helper/one-store.ts'
 import { track } from '../helper/processes.ts'
+import { oneStore } from '../helper/store-fixture.ts'
 import {
   Client,
   cli,

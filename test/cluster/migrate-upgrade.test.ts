@@ -4,7 +4,7 @@ import type { Dialect, Migrator } from '../../src/store/dialect.ts'
 import { knownMigrations, type Migration } from '../../src/store/migrations/files.ts'
 import { migrate } from '../../src/store/migrations/migrate.ts'
 import { forEachEngine, freshDatabase } from '../helper.ts'
-import { open } from './guide-tables.ts'
+import { open } from './legacy-tables.ts'
 
 /** Lays the schema with these steps alone, as the release did that had no others, and puts an account with an item into it. */
 async function layBy(steps: Migration[], { migrator }: Dialect): Promise<void> {

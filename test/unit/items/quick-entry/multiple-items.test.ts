@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { readEntries } from '../../../../src/lists/quick-entry/entries.ts'
-import { see, shown } from './reading.ts'
+import { see, shown } from './entry-helpers.ts'
 
 const othersOf = (text: string): string[] => {
   const read = readEntries(text)

@@ -1,5 +1,4 @@
 import type { RunStatement } from '../dialect.ts'
-import { nullRepairs, uniqueRepairs } from './repairs.ts'
 import {
   columnOf,
   commonObstacles,
@@ -10,7 +9,8 @@ import {
   isInteger,
   type Repair,
   type Survey
-} from './survey.ts'
+} from './inspection.ts'
+import { nullRepairs, uniqueRepairs } from './repairs.ts'
 
 interface Found extends FoundTable {
   engine: string

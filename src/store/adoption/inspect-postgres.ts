@@ -1,7 +1,6 @@
 import { getTableName } from 'drizzle-orm'
 import type { RunStatement } from '../dialect.ts'
 import { ownTables } from '../tables.ts'
-import { nullRepairs, uniqueRepairs } from './repairs.ts'
 import {
   columnOf,
   commonObstacles,
@@ -13,7 +12,8 @@ import {
   MAX_ID,
   type Repair,
   type Survey
-} from './survey.ts'
+} from './inspection.ts'
+import { nullRepairs, uniqueRepairs } from './repairs.ts'
 
 interface Found extends FoundTable {
   oid: number

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { measureHeard } from '../../lab/checker/heard.ts'
+import { measureHeard } from '../../lab/checker/live-updates.ts'
 import type { Heard, Line } from '../../lab/workload/history.ts'
 
 const write = (at: number, who: string, version: number): Line => {

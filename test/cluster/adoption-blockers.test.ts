@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { Refusal } from '../../src/shared/errors.ts'
 import { inspect, migrate } from '../../src/store/migrations/migrate.ts'
 import { cli, forEachEngine } from '../helper.ts'
-import { guideRows, make, migrated, mysqlTables, open, pgTables } from './guide-tables.ts'
+import { guideRows, make, migrated, mysqlTables, open, pgTables } from './legacy-tables.ts'
 
 const obstacles: Record<'mariadb' | 'postgres', { title: string; tables: string[]; told: RegExp }[]> = {
   mariadb: [

@@ -4,9 +4,9 @@ import type { DatabaseLimits } from '../../config/config.ts'
 import type { ServerDatabase } from '../../config/database-url.ts'
 import type { Answer } from '../connection.ts'
 import { ConnectionLost, NoConnection, StatementTimeout } from '../pool/errors.ts'
-import { bounded } from './bounded.ts'
-import { loginMistake } from './mysql-failures.ts'
+import { loginMistake } from './mysql-errors.ts'
 import { refuseOld } from './server-version.ts'
+import { bounded } from './statement-timeout.ts'
 import { tlsOptions, withOptionalTls } from './tls.ts'
 
 /**

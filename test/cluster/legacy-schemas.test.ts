@@ -8,7 +8,7 @@ import { cartRules } from '../../src/lists/items/service.ts'
 import type { Store } from '../../src/open-store.ts'
 import { inspect, migrate } from '../../src/store/migrations/migrate.ts'
 import { forEachEngine } from '../helper.ts'
-import { emails, guideRows, make, mysqlTables, open, PASSWORD, pgTables, sqliteTables } from './guide-tables.ts'
+import { emails, guideRows, make, mysqlTables, open, PASSWORD, pgTables, sqliteTables } from './legacy-tables.ts'
 
 /** It works for everybody: somebody new, twice, with items, and who has an account already. */
 async function assertWorks(store: Store, emails: string[]) {

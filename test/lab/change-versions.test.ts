@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { checkNumbers, type NumberedList } from '../../lab/checker/numbers.ts'
+import { checkNumbers, type NumberedList } from '../../lab/checker/change-versions.ts'
 import type { Line } from '../../lab/workload/history.ts'
 
 const RUN = 'r1'

@@ -6,8 +6,8 @@ import { getForm } from '../lab/workload/forms.ts'
 import { LIST, ListPage } from '../lab/workload/list-page.ts'
 import { signUp } from '../lab/workload/sign-up.ts'
 import { clockOf, usedSince } from './cpu.ts'
-import { figure, median, report } from './figures.ts'
 import type { Running } from './processes.ts'
+import { figure, median, report } from './results.ts'
 import { openStreams, STREAMS } from './streams.ts'
 
 const PEOPLE = 10

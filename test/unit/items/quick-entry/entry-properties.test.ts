@@ -6,9 +6,9 @@ import { readEntries } from '../../../../src/lists/quick-entry/entries.ts'
 import { asEntry, listAsText } from '../../../../src/lists/quick-entry/format.ts'
 import { joinShops } from '../../../../src/lists/shops/shop-names.ts'
 import { isVisible, lengthOf, MAX_TEXT, withoutUnseen } from '../../../../src/shared/text.ts'
-import { cases } from '../../../helper/fast.ts'
 import { fc } from '../../../helper/fast-check.ts'
-import { readAll, see } from './reading.ts'
+import { cases } from '../../../helper/quick-run.ts'
+import { readAll, see } from './entry-helpers.ts'
 
 const piece = fc.constantFrom(
   ...'2 |1,5|½|3x|x3|×| kg |g|L| |de |@|@Lidl|@Lidl: |Lidl:|1.500 |01,500|\u200d|\u200f|"|(|)|(2 kg)|leite|meio |quilo |dúzia |# |- [x] |✓|☐ | ✅|~|~~|( ) |1. |\n|\t|\u00a0|\u200b|\ue000|  > '.split(

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { oneStore } from '../helper/one-store.ts'
+import { oneStore } from '../helper/store-fixture.ts'
 import { addItem, content, forEachEngine, freshDatabase } from '../helper.ts'
 
 /** Every other item is refused with this code, by the database itself. What a sequence gave is not rolled back. */

@@ -1,7 +1,7 @@
 // Carries out the steps of a plan.
 
 import type { Device } from './browser/device.ts'
-import { LIST_IDS } from './others.ts'
+import { LIST_IDS } from './desktop-users.ts'
 import * as screen from './screen.ts'
 import { Shopper } from './shopper.ts'
 import { formatLine, isTap, type Step, USERS, type User } from './steps.ts'

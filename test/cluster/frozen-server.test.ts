@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { readFile } from 'node:fs/promises'
 import { test } from 'node:test'
-import { oneStore } from '../helper/one-store.ts'
+import { oneStore } from '../helper/store-fixture.ts'
 import {
   Client,
   eventually,
