@@ -8,13 +8,13 @@ import { resolve } from 'node:path'
 import autocannon from 'autocannon'
 // @ts-expect-error: plain JavaScript, as npm test needs it before anything is installed
 import { startServers } from '../scripts/servers.mjs'
-import { clockOf, usedSince } from './cpu.ts'
-import { freshDatabase } from './database.ts'
-import { PASSWORD } from './fill.ts'
-import { type Running, start } from './processes.ts'
-import { figure, median, report } from './results.ts'
+import { getCpuMsBetween, takeCpuSnapshot } from './cpu.ts'
+import { createBenchDatabase } from './database.ts'
+import { BENCH_PASSWORD } from './fill.ts'
+import { type RunningServer, startBenchServer } from './processes.ts'
+import { formatNumber, median, reportResult } from './results.ts'
 import { openMariadb } from './scale-fill.ts'
-import { Visitor } from './visitor.ts'
+import { BenchClient } from './visitor.ts'
 
 const ROUNDS = Number(process.env.BENCH_ROUNDS ?? 20)
 const REQUESTS = Number(process.env.BENCH_REQUESTS ?? 1500)
@@ -22,104 +22,118 @@ const CONNECTIONS = 16
 const ITEMS = 20
 const SHOPS = ['Mercearia', 'Padaria', 'Talho', 'Mercado']
 
-interface Side {
-  app: Running
-  visitor: Visitor
+interface Deployment {
+  app: RunningServer
+  visitor: BenchClient
   /** The list as it was filled: it takes 10,000 items at most. */
-  empty(): Promise<unknown>
+  resetList(): Promise<unknown>
   databasePid: number | undefined
 }
 
 /** @throws Error where there is no build in the folder */
-export async function measureBefore([folder = '']: string[]): Promise<void> {
+export async function compareWithOlderBuild([folder = '']: string[]): Promise<void> {
   const older = resolve(folder)
   if (folder === '' || !existsSync(`${older}/dist/cli.js`)) throw new Error(`no build in ${older}: npm run build there`)
   const servers = await startServers({ wanted: ['mariadb'] })
-  const undo: (() => unknown)[] = [() => servers.stop()]
+  const cleanups: (() => unknown)[] = [() => servers.stop()]
   try {
     const server = servers.env.CARRINHO_TEST_MARIADB
-    const sides: [Side, Side] = [
-      await openSide(server, 'now', undefined, undo),
-      await openSide(server, 'older', older, undo)
+    const deployments: [Deployment, Deployment] = [
+      await startDeployment(server, 'now', undefined, cleanups),
+      await startDeployment(server, 'older', older, cleanups)
     ]
-    for (const [what, ask] of [
-      ['the list page of 20 items', page],
-      ['adding an item', adding]
+    for (const [label, buildRequest] of [
+      ['the list page of 20 items', listPageRequest],
+      ['adding an item', addItemRequest]
     ] as const)
-      await compare(what, sides, ask)
+      await compare(label, deployments, buildRequest)
   } finally {
-    for (const act of undo) await act()
+    for (const cleanup of cleanups) await cleanup()
   }
 }
 
-async function openSide(server: string, name: string, folder: string | undefined, undo: (() => unknown)[]) {
-  const { url, drop } = await freshDatabase(server, `bench_${name}`, folder)
-  undo.unshift(drop)
+async function startDeployment(server: string, name: string, folder: string | undefined, cleanups: (() => unknown)[]) {
+  const { url, drop } = await createBenchDatabase(server, `bench_${name}`, folder)
+  cleanups.unshift(drop)
   const db = await openMariadb(url)
-  undo.unshift(() => db.end())
+  cleanups.unshift(() => db.end())
   const env = { DB_HOST: url, SESSION_SECRET: 'only for the bench and never elsewhere', DRAIN_MS: '0' }
-  const app = await start(env, folder)
-  undo.unshift(() => app.stop())
-  const visitor = new Visitor(app.url)
-  await visitor.signUp('Ana Martins', 'bench@example.org', PASSWORD)
+  const app = await startBenchServer(env, folder)
+  cleanups.unshift(() => app.stop())
+  const visitor = new BenchClient(app.url)
+  await visitor.signUp('Ana Martins', 'bench@example.org', BENCH_PASSWORD)
   for (let n = 0; n < ITEMS; n++) await visitor.add(`Produto número ${n}`, 1 + (n % 12), SHOPS[n % SHOPS.length] ?? '')
-  const empty = () => db.run(`delete from compras where tipo not like 'Produto %'`)
-  return { app, visitor, empty, databasePid: await db.pid() }
+  const resetList = () => db.run(`delete from compras where tipo not like 'Produto %'`)
+  return { app, visitor, resetList, databasePid: await db.findPid() }
 }
 
-type Ask = (side: Side) => autocannon.Request
+type RequestBuilder = (deployment: Deployment) => autocannon.Request
 
-const page: Ask = ({ visitor }) => ({ method: 'GET', path: '/carrinho/', headers: { cookie: visitor.cookie } })
+const listPageRequest: RequestBuilder = ({ visitor }) => ({
+  method: 'GET',
+  path: '/carrinho/',
+  headers: { cookie: visitor.cookie }
+})
 /** Each as its own page sends it: what is there already may become more on one and be another row on the other. */
-const adding: Ask = ({ visitor }) => ({
+const addItemRequest: RequestBuilder = ({ visitor }) => ({
   method: 'POST',
   path: '/carrinho/',
   headers: { cookie: visitor.cookie, 'content-type': 'application/x-www-form-urlencoded' },
   setupRequest: request => ({
     ...request,
-    body: new URLSearchParams(visitor.nextAddition()).toString()
+    body: new URLSearchParams(visitor.buildNextAddForm()).toString()
   })
 })
 
-interface Cost {
+interface CpuCost {
   webUs: number
   databaseUs: number
 }
 
-async function costOf(side: Side, ask: Ask, amount: number): Promise<Cost> {
-  await side.empty()
-  const pids = [side.app.pid, side.databasePid ?? side.app.pid] as const
-  const before = pids.map(clockOf)
-  const result = await autocannon({ url: side.app.url, connections: CONNECTIONS, amount, requests: [ask(side)] })
+async function measureCost(deployment: Deployment, buildRequest: RequestBuilder, amount: number): Promise<CpuCost> {
+  await deployment.resetList()
+  const pids = [deployment.app.pid, deployment.databasePid ?? deployment.app.pid] as const
+  const before = pids.map(takeCpuSnapshot)
+  const result = await autocannon({
+    url: deployment.app.url,
+    connections: CONNECTIONS,
+    amount,
+    requests: [buildRequest(deployment)]
+  })
   const [web = 0, database = 0] = pids.map(
-    (pid, which) => (1000 * usedSince(before[which] ?? new Map(), clockOf(pid))) / amount
+    (pid, index) => (1000 * getCpuMsBetween(before[index] ?? new Map(), takeCpuSnapshot(pid))) / amount
   )
   const failed = result.errors + result['4xx'] + result['5xx']
   if (failed > 0) throw new Error(`${failed} of ${amount} requests failed`)
-  return { webUs: web, databaseUs: side.databasePid === undefined ? 0 : database }
+  return { webUs: web, databaseUs: deployment.databasePid === undefined ? 0 : database }
 }
 
-async function compare(what: string, sides: [Side, Side], ask: Ask): Promise<void> {
-  for (const side of sides) await costOf(side, ask, 2 * REQUESTS)
-  const ratios: { web: number; all: number }[] = []
-  const costs: [Cost[], Cost[]] = [[], []]
+async function compare(
+  label: string,
+  deployments: [Deployment, Deployment],
+  buildRequest: RequestBuilder
+): Promise<void> {
+  for (const deployment of deployments) await measureCost(deployment, buildRequest, 2 * REQUESTS)
+  const ratios: { web: number; total: number }[] = []
+  const costs: [CpuCost[], CpuCost[]] = [[], []]
   for (let round = 0; round < ROUNDS; round++) {
     const order = round % 2 === 0 ? [0, 1] : [1, 0]
-    for (const which of order as (0 | 1)[]) costs[which].push(await costOf(sides[which], ask, REQUESTS))
-    const [now, older] = costs.map(each => each.at(-1) as Cost) as [Cost, Cost]
+    for (const index of order as (0 | 1)[])
+      costs[index].push(await measureCost(deployments[index], buildRequest, REQUESTS))
+    const [current, older] = costs.map(samples => samples.at(-1) as CpuCost) as [CpuCost, CpuCost]
     ratios.push({
-      web: now.webUs / older.webUs,
-      all: (now.webUs + now.databaseUs) / (older.webUs + older.databaseUs)
+      web: current.webUs / older.webUs,
+      total: (current.webUs + current.databaseUs) / (older.webUs + older.databaseUs)
     })
   }
-  const [now, older] = costs.map(each => ({
-    web: median(each.map(cost => cost.webUs)),
-    database: median(each.map(cost => cost.databaseUs))
+  const [current, older] = costs.map(samples => ({
+    web: median(samples.map(cost => cost.webUs)),
+    database: median(samples.map(cost => cost.databaseUs))
   })) as [{ web: number; database: number }, { web: number; database: number }]
-  const ratio = median(ratios.map(({ all }) => all))
-  report(
-    `${what}: processor time to the older build's`,
-    `${figure(ratio)} (web server alone ${figure(median(ratios.map(({ web }) => web)))}: ${figure(now.web)} to ${figure(older.web)} µs; database ${figure(now.database)} to ${figure(older.database)} µs)`,
+  const ratio = median(ratios.map(({ total }) => total))
+  reportResult(
+    `${label}: processor time to the older build's`,
+    `${formatNumber(ratio)} (web server alone ${formatNumber(median(ratios.map(({ web }) => web)))}: ${formatNumber(current.web)} to ${formatNumber(older.web)} µs; database ${formatNumber(current.database)} to ${formatNumber(older.database)} µs)`,
     'at most 1.05',
     ratio <= 1.05
   )

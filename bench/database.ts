@@ -2,12 +2,12 @@ import mysql from 'mysql2/promise'
 import pg from 'pg'
 import { runCli } from './processes.ts'
 
-interface Admin {
+interface AdminConnection {
   query(sql: string): Promise<unknown>
   end(): Promise<unknown>
 }
 
-async function connect(server: string): Promise<Admin> {
+async function connect(server: string): Promise<AdminConnection> {
   if (!server.startsWith('postgres')) return mysql.createConnection(server)
   const admin = new pg.Client({ connectionString: server })
   await admin.connect()
@@ -15,7 +15,7 @@ async function connect(server: string): Promise<Admin> {
 }
 
 /** A fresh database on a server, with the schema of the build in `folder`, or of this one. */
-export async function freshDatabase(
+export async function createBenchDatabase(
   server: string,
   name: string,
   folder?: string
@@ -26,9 +26,9 @@ export async function freshDatabase(
   await admin.query(
     `create database ${name} ${isPostgres ? "encoding 'UTF8' template template0" : 'character set utf8mb4'}`
   )
-  const address = new URL(server)
-  address.pathname = `/${name}`
-  const url = address.href
+  const parsedUrl = new URL(server)
+  parsedUrl.pathname = `/${name}`
+  const url = parsedUrl.href
   await runCli(['migrate'], { DB_HOST: url }, folder)
   return {
     url,

@@ -2,21 +2,21 @@ import argon2 from 'argon2'
 import mysql, { type Connection } from 'mysql2/promise'
 import pg from 'pg'
 
-export const EMAIL = 'bench@example.org'
-export const PHONE_EMAIL = 'phone@example.org'
+export const BENCH_EMAIL = 'bench@example.org'
+export const PHONE_BENCH_EMAIL = 'phone@example.org'
 /** People who log in at the same time: guesses at one account wait for each other. */
-export const GUESTS = Array.from({ length: 8 }, (_, n) => `guest-${n}@example.org`)
-export const PASSWORD = 'a password for the bench'
+export const CONCURRENT_LOGIN_EMAILS = Array.from({ length: 8 }, (_, n) => `guest-${n}@example.org`)
+export const BENCH_PASSWORD = 'a password for the bench'
 const SHOPS = ['Mercearia', 'Padaria', 'Talho', 'Mercado']
 
 /** The accounts of the measurements: one with 20 items, one with 30, and guests with none. */
-export async function fillOwn(url: string): Promise<void> {
+export async function seedMariadbAccounts(url: string): Promise<void> {
   const db = await mysql.createConnection(url)
-  const hash = await argon2.hash(PASSWORD, { memoryCost: 19_456, timeCost: 2, parallelism: 1 })
+  const hash = await argon2.hash(BENCH_PASSWORD, { memoryCost: 19_456, timeCost: 2, parallelism: 1 })
   for (const [id, email, count] of [
-    [1, EMAIL, 20],
-    [2, PHONE_EMAIL, 30],
-    ...GUESTS.map((email, n) => [3 + n, email, 0] as const)
+    [1, BENCH_EMAIL, 20],
+    [2, PHONE_BENCH_EMAIL, 30],
+    ...CONCURRENT_LOGIN_EMAILS.map((email, n) => [3 + n, email, 0] as const)
   ] as const) {
     await db.execute('insert into clientes (id_cliente, nome, email, password, email_key) values (?, ?, ?, ?, ?)', [
       id,
@@ -31,10 +31,10 @@ export async function fillOwn(url: string): Promise<void> {
 }
 
 /** The same 20 items for the account that signed up there. */
-export async function fillPostgres(url: string): Promise<void> {
+export async function seedPostgresItems(url: string): Promise<void> {
   const db = new pg.Client({ connectionString: url })
   await db.connect()
-  const { rows } = await db.query('select id_cliente from clientes where email = $1', [EMAIL])
+  const { rows } = await db.query('select id_cliente from clientes where email = $1', [BENCH_EMAIL])
   const id = rows[0].id_cliente
   for (let n = 0; n < 20; n++) {
     await db.query('insert into compras (id_cliente, tipo, quantidade, local) values ($1, $2, $3, $4)', [
@@ -47,18 +47,23 @@ export async function fillPostgres(url: string): Promise<void> {
   await db.end()
 }
 
-const insertItems = (db: Connection, count: number, customer: (n: number) => number) =>
+const insertItems = (db: Connection, count: number, getAccountId: (n: number) => number) =>
   insertRows(db, 'compras (id_cliente, tipo, quantidade, local)', count, n => [
-    customer(n),
+    getAccountId(n),
     `Produto número ${n}`,
     1 + (n % 12),
     SHOPS[n % SHOPS.length] ?? ''
   ])
 
-async function insertRows(db: Connection, into: string, count: number, row: (n: number) => unknown[]): Promise<void> {
-  const batch = 5000
-  for (let from = 0; from < count; from += batch) {
-    const rows = Array.from({ length: Math.min(batch, count - from) }, (_, i) => row(from + i))
-    await db.query(`insert into ${into} values ?`, [rows])
+async function insertRows(
+  db: Connection,
+  tableAndColumns: string,
+  count: number,
+  buildRow: (n: number) => unknown[]
+): Promise<void> {
+  const batchSize = 5000
+  for (let from = 0; from < count; from += batchSize) {
+    const rows = Array.from({ length: Math.min(batchSize, count - from) }, (_, i) => buildRow(from + i))
+    await db.query(`insert into ${tableAndColumns} values ?`, [rows])
   }
 }

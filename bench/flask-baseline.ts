@@ -8,36 +8,36 @@ import { pbkdf2Sync } from 'node:crypto'
 import { fileURLToPath } from 'node:url'
 import mysql from 'mysql2/promise'
 import { freePort } from '../scripts/ports.mjs'
-import { EMAIL, PASSWORD } from './fill.ts'
-import { type Running, untilReady } from './processes.ts'
+import { BENCH_EMAIL, BENCH_PASSWORD } from './fill.ts'
+import { type RunningServer, spawnAndWaitUntilReady } from './processes.ts'
 
 const folder = fileURLToPath(new URL('guide', import.meta.url))
 const PACKAGES =
   'gunicorn python3-flask python3-flask-sqlalchemy python3-flask-login python3-flaskext.wtf python3-pymysql python3-email-validator'
 
 /** Starts it on a database of ours, where it knows the password of `EMAIL`, too; undefined where its packages are missing. */
-export async function startGuide(database: string): Promise<Running | undefined> {
+export async function startFlaskBaseline(databaseUrl: string): Promise<RunningServer | undefined> {
   const env = {
     ...process.env,
-    DB_HOST: database.replace(/^\w+:/, 'mysql+pymysql:'),
+    DB_HOST: databaseUrl.replace(/^\w+:/, 'mysql+pymysql:'),
     PYTHONDONTWRITEBYTECODE: '1'
   }
   if (spawnSync('gunicorn', ['--check-config', 'carrinho:app'], { cwd: folder, env }).status !== 0) {
     console.error(`without the guide's Flask application, which needs: apt-get install ${PACKAGES}`)
     return undefined
   }
-  await storeItsHash(database)
+  await storeWerkzeugHash(databaseUrl)
   const port = await freePort()
   // Gunicorn's default worker closes each connection, which the load generator counts as a lost request. With more threads than this
   // worker's one, a page takes up to twice the processor time.
   const args = ['--bind', `127.0.0.1:${port}`, '--worker-class', 'gthread', 'carrinho:app']
-  return untilReady(port, '/login', () => spawn('gunicorn', args, { cwd: folder, env, stdio: 'ignore' }))
+  return spawnAndWaitUntilReady(port, '/login', () => spawn('gunicorn', args, { cwd: folder, env, stdio: 'ignore' }))
 }
 
 /** It cannot read argon2's; ours reads both. */
-async function storeItsHash(database: string): Promise<void> {
-  const db = await mysql.createConnection(database)
-  const hash = pbkdf2Sync(PASSWORD, 'salt', 1000, 32, 'sha256').toString('hex')
-  await db.execute('update clientes set password = ? where email = ?', [`pbkdf2:sha256:1000$salt$${hash}`, EMAIL])
+async function storeWerkzeugHash(databaseUrl: string): Promise<void> {
+  const db = await mysql.createConnection(databaseUrl)
+  const hash = pbkdf2Sync(BENCH_PASSWORD, 'salt', 1000, 32, 'sha256').toString('hex')
+  await db.execute('update clientes set password = ? where email = ?', [`pbkdf2:sha256:1000$salt$${hash}`, BENCH_EMAIL])
   await db.end()
 }

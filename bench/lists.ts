@@ -14,40 +14,40 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 // @ts-expect-error: plain JavaScript, as npm test needs it before anything is installed
 import { startServers } from '../scripts/servers.mjs'
-import { SHOWN_ROWS } from '../src/features/items/presenters/list-view.ts'
+import { LIST_ROWS_PER_PAGE } from '../src/features/items/presenters/list-view.ts'
 import { MAX_ITEMS } from '../src/lists/items/schema.ts'
-import { type Clock, clockOf, untilIdle, usedSince } from './cpu.ts'
-import { PASSWORD } from './fill.ts'
-import { type Running, runCli, start } from './processes.ts'
-import { figure, median, quantile, report } from './results.ts'
-import { emailOf, type Filled, openMariadb, openPostgres, openSqlite } from './scale-fill.ts'
-import { openStreams, STREAMS } from './streams.ts'
-import { Visitor } from './visitor.ts'
+import { type CpuSnapshot, getCpuMsBetween, takeCpuSnapshot, waitUntilIdle } from './cpu.ts'
+import { BENCH_PASSWORD } from './fill.ts'
+import { type RunningServer, runCli, startBenchServer } from './processes.ts'
+import { formatNumber, median, quantile, reportResult } from './results.ts'
+import { type BenchDatabase, getAccountEmail, openMariadb, openPostgres, openSqlite } from './scale-fill.ts'
+import { openLiveUpdateStreams, STREAM_COUNT } from './streams.ts'
+import { BenchClient } from './visitor.ts'
 
 const ACCOUNTS = Number(process.env.LISTS_ACCOUNTS ?? 100_000)
 const ITEMS = Number(process.env.LISTS_ITEMS ?? 1_000_000)
 const CHANGES = Number(process.env.LISTS_CHANGES ?? 100_000)
 const ROUNDS = Number(process.env.BENCH_ROUNDS ?? 40)
-const WARM_UP = 5
-const REQUESTS = 12
+const WARM_UP_ROUNDS = 5
+const REQUESTS_PER_ROUND = 12
 
 const ENGINES = ['sqlite', 'mariadb', 'postgres'] as const
 type Engine = (typeof ENGINES)[number]
-const names: Record<Engine, string> = { sqlite: 'SQLite', mariadb: 'MariaDB', postgres: 'PostgreSQL' }
+const ENGINE_NAMES: Record<Engine, string> = { sqlite: 'SQLite', mariadb: 'MariaDB', postgres: 'PostgreSQL' }
 
 /** The accounts that are measured, by id. Numbers of items that are given leave room for the others'. */
-const SHORT = 1
-const LONG_LIST = 2
-const OLD = 3
-const NEW = 4
-const FIRST_LISTENER = 100
-const FIRST_ITEM = 500_000_000
+const SHORT_LIST_ACCOUNT = 1
+const LONG_LIST_ACCOUNT = 2
+const LONG_HISTORY_ACCOUNT = 3
+const SHORT_HISTORY_ACCOUNT = 4
+const FIRST_LISTENER_ACCOUNT = 100
+const FIRST_ITEM_ID = 500_000_000
 const SHOPS = ['Mercearia', 'Padaria', 'Talho', 'Mercado']
 
 /** A web server and its database. */
-interface Side {
-  app: Running
-  db: Filled
+interface Deployment {
+  app: RunningServer
+  db: BenchDatabase
   /** Of the database's first process, where it has one. */
   databasePid: number | undefined
 }
@@ -64,35 +64,43 @@ export async function measureLists(engines: string[]): Promise<void> {
 }
 
 async function measureEngine(engine: Engine, server: string | undefined): Promise<void> {
-  const undo: (() => unknown)[] = []
+  const cleanups: (() => unknown)[] = []
   try {
-    const [alone, crowded] = [await side(engine, server, 'alone', undo), await side(engine, server, 'crowded', undo)]
-    await grow(crowded.db)
-    for (const { db } of [alone, crowded]) await db.sizes()
-    await untilIdle(crowded.databasePid)
-    await compareCrowd(engine, alone, crowded)
-    await compareHistories(engine, crowded)
-    await measureLong(engine, crowded)
+    const [smallSite, largeSite] = [
+      await startDeployment(engine, server, 'alone', cleanups),
+      await startDeployment(engine, server, 'crowded', cleanups)
+    ]
+    await seedLargeSite(largeSite.db)
+    for (const { db } of [smallSite, largeSite]) await db.getTableSizes()
+    await waitUntilIdle(largeSite.databasePid)
+    await compareSiteSizes(engine, smallSite, largeSite)
+    await compareHistories(engine, largeSite)
+    await measureLongList(engine, largeSite)
   } finally {
-    for (const act of undo) await act()
+    for (const cleanup of cleanups) await cleanup()
   }
 }
 
-async function side(engine: Engine, server: string | undefined, name: string, undo: (() => unknown)[]): Promise<Side> {
+async function startDeployment(
+  engine: Engine,
+  server: string | undefined,
+  name: string,
+  cleanups: (() => unknown)[]
+): Promise<Deployment> {
   const env: Record<string, string> = { SESSION_SECRET: 'only for the bench and never elsewhere', DRAIN_MS: '0' }
-  const open = async (): Promise<Filled> => {
+  const openDatabase = async (): Promise<BenchDatabase> => {
     if (server === undefined) {
       const folder = mkdtempSync(join(tmpdir(), `carrinho-bench-${name}-`))
-      undo.unshift(() => rmSync(folder, { recursive: true }))
+      cleanups.unshift(() => rmSync(folder, { recursive: true }))
       env.DATA_DIR = folder
       await runCli(['migrate'], env)
       return openSqlite(folder)
     }
-    const openOn = engine === 'mariadb' ? openMariadb : openPostgres
-    const admin = await openOn(server)
+    const connect = engine === 'mariadb' ? openMariadb : openPostgres
+    const admin = await connect(server)
     await admin.run(`drop database if exists bench_${name}`)
     await admin.run(`create database bench_${name}`)
-    undo.unshift(async () => {
+    cleanups.unshift(async () => {
       await admin.run(`drop database bench_${name}`)
       await admin.end()
     })
@@ -100,31 +108,33 @@ async function side(engine: Engine, server: string | undefined, name: string, un
     url.pathname = `/bench_${name}`
     env.DB_HOST = url.href
     await runCli(['migrate'], env)
-    return openOn(url.href)
+    return connect(url.href)
   }
-  const db = await open()
-  undo.unshift(() => db.end())
-  await db.addAccounts(SHORT, NEW - SHORT + 1)
-  await fillList(db, SHORT, 20, 20)
-  await db.addAccounts(FIRST_LISTENER, STREAMS)
-  const app = await start(env)
-  undo.unshift(() => app.stop())
-  return { app, db, databasePid: await db.pid() }
+  const db = await openDatabase()
+  cleanups.unshift(() => db.end())
+  await db.addAccounts(SHORT_LIST_ACCOUNT, SHORT_HISTORY_ACCOUNT - SHORT_LIST_ACCOUNT + 1)
+  await fillList(db, SHORT_LIST_ACCOUNT, 20, 20)
+  await db.addAccounts(FIRST_LISTENER_ACCOUNT, STREAM_COUNT)
+  const app = await startBenchServer(env)
+  cleanups.unshift(() => app.stop())
+  return { app, db, databasePid: await db.findPid() }
 }
 
-async function grow(db: Filled): Promise<void> {
-  await fillList(db, LONG_LIST, MAX_ITEMS, MAX_ITEMS)
-  await fillList(db, OLD, 30, CHANGES)
-  await fillList(db, NEW, 30, 60)
+async function seedLargeSite(db: BenchDatabase): Promise<void> {
+  await fillList(db, LONG_LIST_ACCOUNT, MAX_ITEMS, MAX_ITEMS)
+  await fillList(db, LONG_HISTORY_ACCOUNT, 30, CHANGES)
+  await fillList(db, SHORT_HISTORY_ACCOUNT, 30, 60)
   // The page that moves items needs a second list.
-  await db.run(`insert into lists (id, owner_id, name, version, created_at) values (900, ${LONG_LIST}, 'Festa', 0, 0)`)
+  await db.run(
+    `insert into lists (id, owner_id, name, version, created_at) values (900, ${LONG_LIST_ACCOUNT}, 'Festa', 0, 0)`
+  )
   await db.addAccounts(1000, ACCOUNTS)
   await db.addItems(1000, ACCOUNTS, ITEMS)
 }
 
 /** So many items by shops, and a history that is longer: they are ticked and unticked. */
-async function fillList(db: Filled, account: number, items: number, changes: number): Promise<void> {
-  const first = FIRST_ITEM + account * 1_000_000
+async function fillList(db: BenchDatabase, account: number, items: number, changes: number): Promise<void> {
+  const first = FIRST_ITEM_ID + account * 1_000_000
   const now = Date.now()
   const contents = Array.from({ length: items }, (_, n) => ({
     uid: null,
@@ -135,7 +145,7 @@ async function fillList(db: Filled, account: number, items: number, changes: num
     note: '',
     doneAt: null
   }))
-  await inBatches(
+  await insertInBatches(
     items,
     n => {
       const { type, thousandths, unit, shop } = contents[n] as (typeof contents)[number]
@@ -146,7 +156,7 @@ async function fillList(db: Filled, account: number, items: number, changes: num
         `insert into compras (id_compras, id_cliente, tipo, quantidade, local, unit, thousandths) values ${values}`
       )
   )
-  await inBatches(
+  await insertInBatches(
     changes,
     n => {
       const id = first + (n % items)
@@ -165,9 +175,13 @@ async function fillList(db: Filled, account: number, items: number, changes: num
   await db.run(`update lists set version = ${changes} where id = ${account}`)
 }
 
-async function inBatches(count: number, row: (n: number) => string, insert: (values: string) => Promise<unknown>) {
+async function insertInBatches(
+  count: number,
+  buildRow: (n: number) => string,
+  insert: (values: string) => Promise<unknown>
+) {
   for (let from = 0; from < count; from += 1000) {
-    const rows = Array.from({ length: Math.min(1000, count - from) }, (_, n) => row(from + n))
+    const rows = Array.from({ length: Math.min(1000, count - from) }, (_, n) => buildRow(from + n))
     await insert(rows.join(', '))
   }
 }
@@ -178,133 +192,158 @@ interface Cost {
   /** From question to answer, the median. */
   waitMs: number
 }
-type Act = () => Promise<unknown>
+type Action = () => Promise<unknown>
 
-async function costOf({ app, databasePid }: Side, act: Act, count: number): Promise<Cost> {
+async function measureCost({ app, databasePid }: Deployment, action: Action, count: number): Promise<Cost> {
   const pids = databasePid === undefined ? [app.pid] : [app.pid, databasePid]
-  const waits: number[] = []
-  const before = pids.map(clockOf)
+  const latencies: number[] = []
+  const before = pids.map(takeCpuSnapshot)
   for (let n = 0; n < count; n++) {
     const startedAt = performance.now()
-    await act()
-    waits.push(performance.now() - startedAt)
+    await action()
+    latencies.push(performance.now() - startedAt)
   }
-  const used = pids.reduce((sum, pid, n) => sum + usedSince(before[n] as Clock, clockOf(pid)), 0)
-  return { cpuMs: used / count, waitMs: median(waits) }
+  const used = pids.reduce((sum, pid, n) => sum + getCpuMsBetween(before[n] as CpuSnapshot, takeCpuSnapshot(pid)), 0)
+  return { cpuMs: used / count, waitMs: median(latencies) }
 }
 
 /** What the second costs to what the first does, round by round. */
-async function compare(what: string, [a, b]: [Side, Side], [first, second]: [Act, Act], count = REQUESTS) {
-  const seen: [Cost[], Cost[]] = [[], []]
-  for (let round = 0; round < WARM_UP + ROUNDS; round++) {
+async function compare(
+  label: string,
+  [a, b]: [Deployment, Deployment],
+  [first, second]: [Action, Action],
+  count = REQUESTS_PER_ROUND
+) {
+  const samples: [Cost[], Cost[]] = [[], []]
+  for (let round = 0; round < WARM_UP_ROUNDS + ROUNDS; round++) {
     const order = [
       [a, first, 0],
       [b, second, 1]
     ] as const
-    for (const [side, act, which] of round % 2 === 0 ? order : order.toReversed()) {
-      const cost = await costOf(side, act, count)
-      if (round >= WARM_UP) seen[which].push(cost)
+    for (const [deployment, action, index] of round % 2 === 0 ? order : order.toReversed()) {
+      const cost = await measureCost(deployment, action, count)
+      if (round >= WARM_UP_ROUNDS) samples[index].push(cost)
     }
   }
-  const ratios = (of: keyof Cost) => seen[0].map((cost, n) => (seen[1][n]?.[of] ?? Number.NaN) / cost[of])
+  const ratios = (metric: keyof Cost) =>
+    samples[0].map((cost, n) => (samples[1][n]?.[metric] ?? Number.NaN) / cost[metric])
   const cpu = ratios('cpuMs')
-  const spread = `${figure(quantile(cpu, 0.25))} to ${figure(quantile(cpu, 0.75))}`
-  const middle = (which: 0 | 1, of: keyof Cost) => figure(median(seen[which].map(cost => cost[of])))
-  report(
-    what,
-    `${figure(median(cpu))} (half of the rounds: ${spread}; ${middle(0, 'cpuMs')} and ${middle(1, 'cpuMs')} ms; waiting: ${figure(median(ratios('waitMs')))}, ${middle(0, 'waitMs')} and ${middle(1, 'waitMs')} ms)`,
+  const spread = `${formatNumber(quantile(cpu, 0.25))} to ${formatNumber(quantile(cpu, 0.75))}`
+  const formatMedian = (index: 0 | 1, metric: keyof Cost) =>
+    formatNumber(median(samples[index].map(cost => cost[metric])))
+  reportResult(
+    label,
+    `${formatNumber(median(cpu))} (half of the rounds: ${spread}; ${formatMedian(0, 'cpuMs')} and ${formatMedian(1, 'cpuMs')} ms; waiting: ${formatNumber(median(ratios('waitMs')))}, ${formatMedian(0, 'waitMs')} and ${formatMedian(1, 'waitMs')} ms)`,
     'at most 1.10',
     median(cpu) <= 1.1
   )
 }
 
-async function visitorOf({ app }: Side, account: number): Promise<Visitor> {
-  const visitor = new Visitor(app.url)
-  await visitor.logIn(emailOf(account), PASSWORD)
+async function logInAs({ app }: Deployment, account: number): Promise<BenchClient> {
+  const visitor = new BenchClient(app.url)
+  await visitor.logIn(getAccountEmail(account), BENCH_PASSWORD)
   return visitor
 }
 
-const open = (visitor: Visitor, path: string): Act => {
+const openPage = (visitor: BenchClient, path: string): Action => {
   return () => send(visitor, path, 'text/html')
 }
-const tick = (visitor: Visitor, account: number): Act => {
+const toggleItem = (visitor: BenchClient, account: number): Action => {
   let isDone = false
   return () => {
     isDone = !isDone
     return send(visitor, '/carrinho/marcar', 'application/json', {
-      [isDone ? 'done' : 'open']: String(FIRST_ITEM + account * 1_000_000)
+      [isDone ? 'done' : 'open']: String(FIRST_ITEM_ID + account * 1_000_000)
     })
   }
 }
-const add =
-  (visitor: Visitor): Act =>
+const addItem =
+  (visitor: BenchClient): Action =>
   () =>
-    send(visitor, '/carrinho/', 'application/json', visitor.nextAddition())
+    send(visitor, '/carrinho/', 'application/json', visitor.buildNextAddForm())
 
-async function compareCrowd(engine: Engine, alone: Side, crowded: Side): Promise<void> {
-  const sides: [Side, Side] = [alone, crowded]
-  const [one, other] = [await visitorOf(alone, SHORT), await visitorOf(crowded, SHORT)]
+async function compareSiteSizes(engine: Engine, smallSite: Deployment, largeSite: Deployment): Promise<void> {
+  const deployments: [Deployment, Deployment] = [smallSite, largeSite]
+  const [smallVisitor, largeVisitor] = [
+    await logInAs(smallSite, SHORT_LIST_ACCOUNT),
+    await logInAs(largeSite, SHORT_LIST_ACCOUNT)
+  ]
   // The listeners log in on both sites, so that both web servers have done the same work.
   const cookies: string[] = []
-  for (let account = FIRST_LISTENER; account < FIRST_LISTENER + STREAMS; account++) {
-    const [, listener] = await Promise.all([visitorOf(alone, account), visitorOf(crowded, account)])
+  for (let account = FIRST_LISTENER_ACCOUNT; account < FIRST_LISTENER_ACCOUNT + STREAM_COUNT; account++) {
+    const [, listener] = await Promise.all([logInAs(smallSite, account), logInAs(largeSite, account)])
     cookies.push(listener.cookie)
   }
-  const close = await openStreams(crowded.app.url, cookies)
-  const beside = `${names[engine]}, beside ${figure(ITEMS)} items, ${figure(ACCOUNTS)} accounts and ${STREAMS} streams`
+  const close = await openLiveUpdateStreams(largeSite.app.url, cookies)
+  const labelPrefix = `${ENGINE_NAMES[engine]}, beside ${formatNumber(ITEMS)} items, ${formatNumber(ACCOUNTS)} accounts and ${STREAM_COUNT} streams`
   const page = '/carrinho/'
-  await compare(`${beside}: the list page`, sides, [open(one, page), open(other, page)])
-  await compare(`${beside}: a tick`, sides, [tick(one, SHORT), tick(other, SHORT)])
-  await compare(`${beside}: an addition`, sides, [add(one), add(other)])
-  const [small, grown] = [alone.app.residentMb(), crowded.app.residentMb()]
+  await compare(`${labelPrefix}: the list page`, deployments, [
+    openPage(smallVisitor, page),
+    openPage(largeVisitor, page)
+  ])
+  await compare(`${labelPrefix}: a tick`, deployments, [
+    toggleItem(smallVisitor, SHORT_LIST_ACCOUNT),
+    toggleItem(largeVisitor, SHORT_LIST_ACCOUNT)
+  ])
+  await compare(`${labelPrefix}: an addition`, deployments, [addItem(smallVisitor), addItem(largeVisitor)])
+  const [small, grown] = [smallSite.app.residentMb(), largeSite.app.residentMb()]
   close()
-  report(
-    `${beside}: the web server's memory`,
-    `${figure(grown / small)} (${figure(small)} and ${figure(grown)} MB)`,
+  reportResult(
+    `${labelPrefix}: the web server's memory`,
+    `${formatNumber(grown / small)} (${formatNumber(small)} and ${formatNumber(grown)} MB)`,
     'at most 1.10',
     grown / small <= 1.1
   )
 }
 
-async function compareHistories(engine: Engine, side: Side): Promise<void> {
-  const [fresh, old] = [await visitorOf(side, NEW), await visitorOf(side, OLD)]
-  const after = `${names[engine]}, ${figure(CHANGES)} changes in the history`
-  const pair = (path: (changes: number) => string): [Act, Act] => [open(fresh, path(60)), open(old, path(CHANGES))]
-  const sides: [Side, Side] = [side, side]
+async function compareHistories(engine: Engine, deployment: Deployment): Promise<void> {
+  const [fresh, old] = [
+    await logInAs(deployment, SHORT_HISTORY_ACCOUNT),
+    await logInAs(deployment, LONG_HISTORY_ACCOUNT)
+  ]
+  const labelPrefix = `${ENGINE_NAMES[engine]}, ${formatNumber(CHANGES)} changes in the history`
+  const pair = (path: (changes: number) => string): [Action, Action] => [
+    openPage(fresh, path(60)),
+    openPage(old, path(CHANGES))
+  ]
+  const deployments: [Deployment, Deployment] = [deployment, deployment]
   await compare(
-    `${after}: the list page`,
-    sides,
+    `${labelPrefix}: the list page`,
+    deployments,
     pair(() => '/carrinho/')
   )
   await compare(
-    `${after}: its history`,
-    sides,
+    `${labelPrefix}: its history`,
+    deployments,
     pair(() => '/carrinho/historico')
   )
   await compare(
-    `${after}: as it was ten changes ago`,
-    sides,
+    `${labelPrefix}: as it was ten changes ago`,
+    deployments,
     pair(changes => `/carrinho/historico/${changes - 10}`)
   )
   for (const ago of [1000, 10_000, CHANGES - 1]) {
     if (ago >= CHANGES) continue
-    const { cpuMs, waitMs } = await costOf(side, open(old, `/carrinho/historico/${CHANGES - ago}`), 3)
-    report(
-      `${after}: as it was ${figure(ago)} changes ago`,
-      `${figure(cpuMs)} ms (waiting: ${figure(waitMs)} ms)`,
+    const { cpuMs, waitMs } = await measureCost(deployment, openPage(old, `/carrinho/historico/${CHANGES - ago}`), 3)
+    reportResult(
+      `${labelPrefix}: as it was ${formatNumber(ago)} changes ago`,
+      `${formatNumber(cpuMs)} ms (waiting: ${formatNumber(waitMs)} ms)`,
       'told, no aim',
       true
     )
   }
-  await compare(`${after}: a tick`, sides, [tick(fresh, NEW), tick(old, OLD)])
-  await compare(`${after}: an addition`, sides, [add(fresh), add(old)])
+  await compare(`${labelPrefix}: a tick`, deployments, [
+    toggleItem(fresh, SHORT_HISTORY_ACCOUNT),
+    toggleItem(old, LONG_HISTORY_ACCOUNT)
+  ])
+  await compare(`${labelPrefix}: an addition`, deployments, [addItem(fresh), addItem(old)])
 }
 
-async function measureLong(engine: Engine, side: Side): Promise<void> {
-  const visitor = await visitorOf(side, LONG_LIST)
-  for (const [what, path] of [
+async function measureLongList(engine: Engine, deployment: Deployment): Promise<void> {
+  const visitor = await logInAs(deployment, LONG_LIST_ACCOUNT)
+  for (const [label, path] of [
     ['the list page', '/carrinho/'],
-    ['its last page', `/carrinho/?pagina=${MAX_ITEMS / SHOWN_ROWS}`],
+    ['its last page', `/carrinho/?pagina=${MAX_ITEMS / LIST_ROWS_PER_PAGE}`],
     ['as text', '/carrinho/texto'],
     ['to print', '/carrinho/imprimir'],
     ['to move items', '/carrinho/mover'],
@@ -312,15 +351,15 @@ async function measureLong(engine: Engine, side: Side): Promise<void> {
     ['a search with 100', '/procurar?q=produto'],
     ['a search without', '/procurar?q=abacate']
   ] as const) {
-    const act = open(visitor, path)
-    await costOf(side, act, 10)
+    const action = openPage(visitor, path)
+    await measureCost(deployment, action, 10)
     const costs: Cost[] = []
-    for (let round = 0; round < ROUNDS; round++) costs.push(await costOf(side, act, 1))
-    const waits = costs.map(cost => cost.waitMs)
+    for (let round = 0; round < ROUNDS; round++) costs.push(await measureCost(deployment, action, 1))
+    const latencies = costs.map(cost => cost.waitMs)
     const cpuMs = median(costs.map(cost => cost.cpuMs))
-    report(
-      `${names[engine]}, ${figure(MAX_ITEMS)} items: ${what}`,
-      `${figure(cpuMs)} ms (waiting: ${figure(median(waits))}, the slowest tenth from ${figure(quantile(waits, 0.9))} ms)`,
+    reportResult(
+      `${ENGINE_NAMES[engine]}, ${formatNumber(MAX_ITEMS)} items: ${label}`,
+      `${formatNumber(cpuMs)} ms (waiting: ${formatNumber(median(latencies))}, the slowest tenth from ${formatNumber(quantile(latencies, 0.9))} ms)`,
       'under 100 ms',
       cpuMs < 100
     )
@@ -330,7 +369,7 @@ async function measureLong(engine: Engine, side: Side): Promise<void> {
 const agent = new Agent({ keepAlive: true, maxSockets: 1 })
 
 /** Takes the answer compressed, as a browser does, and throws it away. */
-function send(visitor: Visitor, path: string, accept: string, form?: Record<string, string>): Promise<void> {
+function send(visitor: BenchClient, path: string, accept: string, form?: Record<string, string>): Promise<void> {
   const body =
     form && new URLSearchParams({ ...form, operation: randomUUID(), csrf_token: visitor.csrfToken }).toString()
   return new Promise((resolve, reject) => {
@@ -342,13 +381,13 @@ function send(visitor: Visitor, path: string, accept: string, form?: Record<stri
         ? {}
         : { 'content-type': 'application/x-www-form-urlencoded', 'sec-fetch-site': 'same-origin' })
     }
-    const asked = request(visitor.url + path, { method: form ? 'POST' : 'GET', headers, agent }, answer => {
-      const isGood = answer.statusCode === 200 || answer.statusCode === 201
-      answer.on('end', () => (isGood ? resolve() : reject(new Error(`${path} answered ${answer.statusCode}`))))
-      answer.on('error', reject)
-      answer.resume()
+    const outgoing = request(visitor.url + path, { method: form ? 'POST' : 'GET', headers, agent }, response => {
+      const isSuccess = response.statusCode === 200 || response.statusCode === 201
+      response.on('end', () => (isSuccess ? resolve() : reject(new Error(`${path} returned ${response.statusCode}`))))
+      response.on('error', reject)
+      response.resume()
     })
-    asked.on('error', reject)
-    asked.end(body)
+    outgoing.on('error', reject)
+    outgoing.end(body)
   })
 }

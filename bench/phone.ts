@@ -4,26 +4,31 @@
  */
 import type { Browser, BrowserContext, CDPSession } from 'playwright-core'
 import { chromium } from 'playwright-core'
-import { figure, median, quantile, report } from './results.ts'
-import type { Visitor } from './visitor.ts'
+import { formatNumber, median, quantile, reportResult } from './results.ts'
+import type { BenchClient } from './visitor.ts'
 
 const ROUNDS = Number(process.env.BENCH_ROUNDS ?? 15)
-const SLOWER = 4
-const LINK = { latency: 400, downloadThroughput: 400_000 / 8, uploadThroughput: 400_000 / 8, offline: false }
+const CPU_SLOWDOWN = 4
+const NETWORK_CONDITIONS = {
+  latency: 400,
+  downloadThroughput: 400_000 / 8,
+  uploadThroughput: 400_000 / 8,
+  offline: false
+}
 
 /** Texts, as they run in the page. */
-const WATCH = `
+const OBSERVE_LONG_TASKS_SCRIPT = `
   window.longTaskEnd = 0
   new PerformanceObserver(list => {
     for (const { startTime, duration } of list.getEntries()) longTaskEnd = Math.max(longTaskEnd, startTime + duration)
   }).observe({ type: 'longtask', buffered: true })`
-const TIMES = `({
+const READ_TIMINGS_SCRIPT = `({
   paint: performance.getEntriesByName('first-contentful-paint')[0].startTime,
   loaded: performance.getEntriesByType('navigation')[0].domContentLoadedEventEnd,
   longTaskEnd
 })`
 
-interface Visit {
+interface VisitMetrics {
   bytes: number
   /** Until it is painted, and works: it needs no script. */
   paintedMs: number
@@ -34,99 +39,111 @@ interface Visit {
   threadMs: number
 }
 
-export async function measurePhone(visitor: Visitor, executablePath: string): Promise<void> {
+export async function measurePhone(visitor: BenchClient, executablePath: string): Promise<void> {
   const browser = await chromium.launch({ executablePath, args: ['--no-sandbox', '--disable-background-networking'] })
   const names = ['first', 'second', 'third'] as const
-  const visits = names.map((): Visit[] => [])
+  const visits = names.map((): VisitMetrics[] => [])
   try {
     for (let round = 0; round < ROUNDS; round++) {
-      const context = await signedIn(browser, visitor)
-      for (const ofThat of visits) ofThat.push(await visit(context, visitor.url))
+      const context = await createSignedInContext(browser, visitor)
+      for (const samples of visits) samples.push(await measureVisit(context, visitor.url))
       await context.close()
     }
   } finally {
     await browser.close()
   }
   for (const [index, name] of names.entries()) {
-    const all = (of: keyof Visit) => (visits[index] ?? []).map(one => one[of])
-    const bytes = median(all('bytes'))
+    const getValues = (metric: keyof VisitMetrics) => (visits[index] ?? []).map(sample => sample[metric])
+    const bytes = median(getValues('bytes'))
     // Other work on the machine only makes it longer.
-    const best = (of: keyof Visit) => quantile(all(of), 0.25)
-    const told = (of: keyof Visit) =>
-      `${figure(best(of))} ms, the best quarter of ${ROUNDS} (median ${figure(median(all(of)))}, least ${figure(Math.min(...all(of)))})`
-    const [link, thread] = [median(all('linkMs')), median(all('threadMs'))]
-    report(
+    const lowerQuartile = (metric: keyof VisitMetrics) => quantile(getValues(metric), 0.25)
+    const formatMetric = (metric: keyof VisitMetrics) =>
+      `${formatNumber(lowerQuartile(metric))} ms, the best quarter of ${ROUNDS} (median ${formatNumber(median(getValues(metric)))}, least ${formatNumber(Math.min(...getValues(metric)))})`
+    const [networkMs, thread] = [median(getValues('linkMs')), median(getValues('threadMs'))]
+    reportResult(
       `a list of 30 on a slow phone, ${name} visit: what comes over the line`,
-      `${figure(bytes / 1024)} KB`,
+      `${formatNumber(bytes / 1024)} KB`,
       'at most 36 KB',
       bytes <= 36 * 1024
     )
-    report('the same: painted, and usable', told('paintedMs'), 'under 1,000 ms', best('paintedMs') < 1000)
-    report('the same: its scripts have run', told('readyMs'), 'under 1,000 ms', best('readyMs') < 1000)
-    report(
-      'the same, by what the link and the thread take',
-      `${figure(link + thread)} ms (${figure(link)} and ${figure(thread)})`,
+    reportResult(
+      'the same: painted, and usable',
+      formatMetric('paintedMs'),
       'under 1,000 ms',
-      link + thread < 1000
+      lowerQuartile('paintedMs') < 1000
+    )
+    reportResult(
+      'the same: its scripts have run',
+      formatMetric('readyMs'),
+      'under 1,000 ms',
+      lowerQuartile('readyMs') < 1000
+    )
+    reportResult(
+      'the same, by what the link and the thread take',
+      `${formatNumber(networkMs + thread)} ms (${formatNumber(networkMs)} and ${formatNumber(thread)})`,
+      'under 1,000 ms',
+      networkMs + thread < 1000
     )
   }
 }
 
-async function signedIn(browser: Browser, visitor: Visitor): Promise<BrowserContext> {
+async function createSignedInContext(browser: Browser, visitor: BenchClient): Promise<BrowserContext> {
   const context = await browser.newContext({ viewport: { width: 360, height: 740 }, locale: 'pt-PT' })
   const cookies = visitor.cookie.split('; ').map(pair => pair.split('='))
   await context.addCookies(cookies.map(([name = '', ...value]) => ({ name, value: value.join('='), url: visitor.url })))
   return context
 }
 
-async function visit(context: BrowserContext, url: string): Promise<Visit> {
+async function measureVisit(context: BrowserContext, url: string): Promise<VisitMetrics> {
   const page = await context.newPage()
   const devtools: CDPSession = await context.newCDPSession(page)
   await devtools.send('Network.enable')
-  await devtools.send('Network.emulateNetworkConditions', LINK)
-  await devtools.send('Emulation.setCPUThrottlingRate', { rate: SLOWER })
+  await devtools.send('Network.emulateNetworkConditions', NETWORK_CONDITIONS)
+  await devtools.send('Emulation.setCPUThrottlingRate', { rate: CPU_SLOWDOWN })
   await devtools.send('Performance.enable', { timeDomain: 'threadTicks' })
   await devtools.send('Page.enable')
   let bytes = 0
   /** Until its scripts have run: what comes later holds up neither the page nor them. */
-  let isWaitingFor = true
-  let threadAtReady: ReturnType<typeof threadTime> | undefined
+  let isLoading = true
+  let threadAtReady: ReturnType<typeof getMainThreadMs> | undefined
   devtools.on('Page.domContentEventFired', () => {
-    isWaitingFor = false
-    threadAtReady = threadTime(devtools)
+    isLoading = false
+    threadAtReady = getMainThreadMs(devtools)
   })
-  const kinds = new Map<string, string>()
-  const taken: Record<string, number> = { Document: 0, Stylesheet: 0, Script: 0 }
-  devtools.on('Network.responseReceived', ({ requestId, type }) => kinds.set(requestId, type))
+  const resourceTypes = new Map<string, string>()
+  const bytesByType: Record<string, number> = { Document: 0, Stylesheet: 0, Script: 0 }
+  devtools.on('Network.responseReceived', ({ requestId, type }) => resourceTypes.set(requestId, type))
   devtools.on('Network.loadingFinished', ({ requestId, encodedDataLength }) => {
     bytes += encodedDataLength
-    const kind = kinds.get(requestId) ?? ''
-    if (isWaitingFor && kind in taken) taken[kind] = (taken[kind] ?? 0) + encodedDataLength
+    const resourceType = resourceTypes.get(requestId) ?? ''
+    if (isLoading && resourceType in bytesByType)
+      bytesByType[resourceType] = (bytesByType[resourceType] ?? 0) + encodedDataLength
   })
-  await page.addInitScript({ content: WATCH })
+  await page.addInitScript({ content: OBSERVE_LONG_TASKS_SCRIPT })
   await page.goto(`${url}/carrinho/`, { waitUntil: 'networkidle' })
   await page.waitForFunction("performance.getEntriesByName('first-contentful-paint').length > 0")
-  const { paint, loaded, longTaskEnd } = await page.evaluate<Record<'paint' | 'loaded' | 'longTaskEnd', number>>(TIMES)
+  const { paint, loaded, longTaskEnd } =
+    await page.evaluate<Record<'paint' | 'loaded' | 'longTaskEnd', number>>(READ_TIMINGS_SCRIPT)
   const threadMs = (await threadAtReady) ?? Number.NaN
-  const { Document: document = 0, Stylesheet: styles = 0, Script: scripts = 0 } = taken
+  const { Document: document = 0, Stylesheet: styles = 0, Script: scripts = 0 } = bytesByType
   await page.close()
   return {
     bytes,
     paintedMs: paint,
     readyMs: Math.max(paint, loaded, longTaskEnd),
-    linkMs: linkMs(document, styles + scripts),
+    linkMs: estimateNetworkMs(document, styles + scripts),
     threadMs
   }
 }
 
-async function threadTime(devtools: CDPSession): Promise<number> {
+async function getMainThreadMs(devtools: CDPSession): Promise<number> {
   const { metrics } = await devtools.send('Performance.getMetrics')
   return 1000 * (metrics.find(({ name }) => name === 'TaskDuration')?.value ?? Number.NaN)
 }
 
 /** Styles and scripts are asked for as the page's first bytes are there; the rest of it comes while they are waited for. */
-function linkMs(page: number, rest: number): number {
-  const { latency, downloadThroughput } = LINK
+function estimateNetworkMs(pageBytes: number, assetBytes: number): number {
+  const { latency, downloadThroughput } = NETWORK_CONDITIONS
   const ms = (bytes: number) => (1000 * bytes) / downloadThroughput
-  return latency + (rest === 0 ? ms(page) : Math.max(ms(page), latency + ms(rest)))
+  return latency + (assetBytes === 0 ? ms(pageBytes) : Math.max(ms(pageBytes), latency + ms(assetBytes)))
 }

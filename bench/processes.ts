@@ -6,22 +6,22 @@ import { fileURLToPath } from 'node:url'
 import { freePort } from '../scripts/ports.mjs'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
-const START_MS = 60_000
-const SETTINGS = {
+const START_TIMEOUT_MS = 60_000
+const MALLOC_ENV = {
   MALLOC_ARENA_MAX: '1',
   MALLOC_MMAP_THRESHOLD_: '8388608',
   GLIBC_TUNABLES: 'glibc.malloc.hugetlb=1'
 }
 /** The benchmarks write as fast as they can with one account. */
 const NO_WRITE_LIMIT = { WRITE_LIMIT: '1000000', HISTORY_LIMIT_MB: '0' }
-const FLAGS = [
+const NODE_FLAGS = [
   '--max-semi-space-size=8',
   '--heap-growing-percent=30',
   '--no-allocation-site-pretenuring',
   '--single-threaded-gc'
 ]
 
-export interface Running {
+export interface RunningServer {
   pid: number
   url: string
   /** Milliseconds from the start of the process to the first answer that said ready. */
@@ -34,40 +34,44 @@ export interface Running {
 }
 
 /** Starts the web server that is built in `folder`, with the settings that the Dockerfile gives it, and waits until it is ready. */
-export async function start(env: Record<string, string>, folder = root): Promise<Running> {
+export async function startBenchServer(env: Record<string, string>, folder = root): Promise<RunningServer> {
   const port = await freePort()
-  return untilReady(port, '/health/ready', () =>
-    spawn(process.execPath, [...FLAGS, 'dist/cli.js', 'serve'], {
+  return spawnAndWaitUntilReady(port, '/health/ready', () =>
+    spawn(process.execPath, [...NODE_FLAGS, 'dist/cli.js', 'serve'], {
       cwd: folder,
-      env: { ...process.env, ...SETTINGS, ...NO_WRITE_LIMIT, ...env, PORT: String(port), HOST: '127.0.0.1' },
+      env: { ...process.env, ...MALLOC_ENV, ...NO_WRITE_LIMIT, ...env, PORT: String(port), HOST: '127.0.0.1' },
       stdio: ['ignore', 'ignore', 'inherit']
     })
   )
 }
 
 /** @param path answers with 200 once the server is ready */
-export async function untilReady(port: number, path: string, run: () => ChildProcess): Promise<Running> {
+export async function spawnAndWaitUntilReady(
+  port: number,
+  path: string,
+  spawnServer: () => ChildProcess
+): Promise<RunningServer> {
   const url = `http://127.0.0.1:${port}`
   const startedAt = performance.now()
-  const child = run()
+  const child = spawnServer()
   for (;;) {
-    const answer = await fetch(url + path).catch(() => undefined)
-    await answer?.arrayBuffer()
-    if (answer?.ok) break
-    if (child.exitCode !== null || performance.now() - startedAt > START_MS) {
+    const response = await fetch(url + path).catch(() => undefined)
+    await response?.arrayBuffer()
+    if (response?.ok) break
+    if (child.exitCode !== null || performance.now() - startedAt > START_TIMEOUT_MS) {
       child.kill('SIGKILL')
       throw new Error('the web server did not start')
     }
     await sleep(5)
   }
-  const statusMb = (field: string) =>
+  const readStatusMb = (field: string) =>
     Number(new RegExp(`${field}:\\s+(\\d+)`).exec(readFileSync(`/proc/${child.pid}/status`, 'utf8'))?.[1]) / 1024
   return {
     pid: child.pid ?? 0,
     url,
     readyMs: performance.now() - startedAt,
-    residentMb: () => statusMb('VmRSS'),
-    peakMb: () => statusMb('VmHWM'),
+    residentMb: () => readStatusMb('VmRSS'),
+    peakMb: () => readStatusMb('VmHWM'),
     async stop() {
       child.kill('SIGTERM')
       if (child.exitCode === null) await once(child, 'exit')

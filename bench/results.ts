@@ -1,24 +1,24 @@
 /** What a run found, a row for each figure. */
 
-const rows: { what: string; measured: string; aim: string; holds: boolean }[] = []
+const rows: { label: string; measured: string; target: string; isMet: boolean }[] = []
 
-export function report(what: string, measured: string, aim: string, holds: boolean): void {
-  rows.push({ what, measured, aim, holds })
-  console.error(`${holds ? 'holds' : 'MISSED'}: ${what}: ${measured} (aim: ${aim})`)
+export function reportResult(label: string, measured: string, target: string, isMet: boolean): void {
+  rows.push({ label, measured, target, isMet })
+  console.error(`${isMet ? 'holds' : 'MISSED'}: ${label}: ${measured} (aim: ${target})`)
 }
 
-export const allHold = (): boolean => rows.every(row => row.holds)
+export const areAllTargetsMet = (): boolean => rows.every(row => row.isMet)
 
-export function printTable(): void {
+export function printResults(): void {
   console.log('| what | measured | aim |\n|---|---|---|')
-  for (const { what, measured, aim, holds } of rows)
-    console.log(`| ${what} | ${measured}${holds ? '' : ' **missed**'} | ${aim} |`)
+  for (const { label, measured, target, isMet } of rows)
+    console.log(`| ${label} | ${measured}${isMet ? '' : ' **missed**'} | ${target} |`)
 }
 
 /** The value below which the part `share` of them lies. */
-export const quantile = (values: readonly number[], share: number): number =>
-  values.toSorted((a, b) => a - b)[Math.min(values.length - 1, Math.floor(values.length * share))] ?? Number.NaN
+export const quantile = (values: readonly number[], fraction: number): number =>
+  values.toSorted((a, b) => a - b)[Math.min(values.length - 1, Math.floor(values.length * fraction))] ?? Number.NaN
 
 export const median = (values: readonly number[]): number => quantile(values, 0.5)
 
-export const figure = (n: number): string => n.toLocaleString('en', { maximumFractionDigits: n < 10 ? 2 : 0 })
+export const formatNumber = (n: number): string => n.toLocaleString('en', { maximumFractionDigits: n < 10 ? 2 : 0 })

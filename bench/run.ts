@@ -8,65 +8,72 @@ import argon2 from 'argon2'
 import autocannon from 'autocannon'
 // @ts-expect-error: plain JavaScript, as npm test needs it before anything is installed
 import { startServers } from '../scripts/servers.mjs'
-import { hashLanes } from '../src/config/config.ts'
-import { clockOf, untilIdle, usedSince } from './cpu.ts'
-import { freshDatabase } from './database.ts'
-import { EMAIL, fillOwn, fillPostgres, GUESTS, PASSWORD, PHONE_EMAIL } from './fill.ts'
-import { startGuide } from './flask-baseline.ts'
+import { PASSWORD_HASH_CONCURRENCY } from '../src/config/config.ts'
+import { getCpuMsBetween, takeCpuSnapshot, waitUntilIdle } from './cpu.ts'
+import { createBenchDatabase } from './database.ts'
+import {
+  BENCH_EMAIL,
+  BENCH_PASSWORD,
+  CONCURRENT_LOGIN_EMAILS,
+  PHONE_BENCH_EMAIL,
+  seedMariadbAccounts,
+  seedPostgresItems
+} from './fill.ts'
+import { startFlaskBaseline } from './flask-baseline.ts'
 import { measureImports } from './imports.ts'
 import { measurePhone } from './phone.ts'
-import { type Running, start } from './processes.ts'
-import { allHold, figure, median, printTable, report } from './results.ts'
+import { type RunningServer, startBenchServer } from './processes.ts'
+import { areAllTargetsMet, formatNumber, median, printResults, reportResult } from './results.ts'
 import { openMariadb } from './scale-fill.ts'
-import { measureTogether } from './shared-lists.ts'
-import { Visitor } from './visitor.ts'
+import { measureSharedLists } from './shared-lists.ts'
+import { BenchClient } from './visitor.ts'
 
 const ROUNDS = Number(process.env.BENCH_ROUNDS ?? 5)
 const SECONDS = Number(process.env.BENCH_SECONDS ?? 4)
 const CONNECTIONS = 16
 const PAGES = 2000
-const OTHERS_ITEMS = 1_000_000
-const LIST_PAGE = 'a signed-in page of 20 items: processor time of the web server'
+const OTHER_ACCOUNTS_ITEMS = 1_000_000
+const LIST_PAGE_LABEL = 'a signed-in page of 20 items: processor time of the web server'
 /** `npm run bench -- list login` measures these parts only. */
-const PARTS = ['list', 'together', 'imports', 'login', 'memory', 'visit', 'phone', 'others', 'postgres'] as const
-const asked = process.argv.slice(2)
+const BENCHMARKS = ['list', 'together', 'imports', 'login', 'memory', 'visit', 'phone', 'others', 'postgres'] as const
+const args = process.argv.slice(2)
 // On their own: they fill databases for minutes.
-if (asked[0] === 'scale') {
+if (args[0] === 'scale') {
   const { measureScale } = await import('./scale.ts')
-  await measureScale(asked.slice(1))
+  await measureScale(args.slice(1))
   process.exit()
 }
-if (asked[0] === 'lists') {
+if (args[0] === 'lists') {
   const { measureLists } = await import('./lists.ts')
-  await measureLists(asked.slice(1))
-  printTable()
-  process.exit(allHold() ? 0 : 1)
+  await measureLists(args.slice(1))
+  printResults()
+  process.exit(areAllTargetsMet() ? 0 : 1)
 }
-if (asked[0] === 'inputs') {
+if (args[0] === 'inputs') {
   const { measureInputs } = await import('./inputs.ts')
   await measureInputs()
-  printTable()
-  process.exit(allHold() ? 0 : 1)
+  printResults()
+  process.exit(areAllTargetsMet() ? 0 : 1)
 }
-if (asked[0] === 'before') {
-  const { measureBefore } = await import('./compare-builds.ts')
-  await measureBefore(asked.slice(1))
-  printTable()
-  process.exit(allHold() ? 0 : 1)
+if (args[0] === 'before') {
+  const { compareWithOlderBuild } = await import('./compare-builds.ts')
+  await compareWithOlderBuild(args.slice(1))
+  printResults()
+  process.exit(areAllTargetsMet() ? 0 : 1)
 }
-for (const name of asked) {
-  if (!PARTS.some(part => part === name))
-    throw new Error(`no part ${name}: there are ${PARTS.join(', ')}, lists, inputs, before, scale`)
+for (const name of args) {
+  if (!BENCHMARKS.some(benchmark => benchmark === name))
+    throw new Error(`no part ${name}: there are ${BENCHMARKS.join(', ')}, lists, inputs, before, scale`)
 }
-const isAsked = (part: (typeof PARTS)[number]) => asked.length === 0 || asked.includes(part)
+const isSelected = (benchmark: (typeof BENCHMARKS)[number]) => args.length === 0 || args.includes(benchmark)
 const SECRET = 'only for the bench and never elsewhere'
 
-interface Load {
+interface LoadResult {
   perSecond: number
   p99Ms: number
 }
 
-async function load(options: autocannon.Options): Promise<Load> {
+async function runLoad(options: autocannon.Options): Promise<LoadResult> {
   const result = await autocannon({ connections: CONNECTIONS, duration: SECONDS, ...options })
   if (result.non2xx > 0 || result.errors > 0) throw new Error(`errors under load at ${options.url}`)
   return { perSecond: result.requests.average, p99Ms: result.latency.p99 }
@@ -74,52 +81,57 @@ async function load(options: autocannon.Options): Promise<Load> {
 
 async function main() {
   const servers = await startServers({ wanted: ['mariadb', 'postgres', 'chromium'] })
-  const running: Running[] = []
+  const running: RunningServer[] = []
   const cleanups: (() => Promise<unknown>)[] = []
   try {
-    const { url: mariadb, drop } = await freshDatabase(servers.env.CARRINHO_TEST_MARIADB, 'bench')
+    const { url: mariadb, drop } = await createBenchDatabase(servers.env.CARRINHO_TEST_MARIADB, 'bench')
     cleanups.push(drop)
     const serve = async (url: string) => {
       const env = { DB_HOST: url, SESSION_SECRET: SECRET, DRAIN_MS: '0', SIGNUP_LIMIT: '1000' }
-      const app = await start(env)
+      const app = await startBenchServer(env)
       running.push(app)
       return app
     }
-    await fillOwn(mariadb)
+    await seedMariadbAccounts(mariadb)
 
     const app = await serve(mariadb)
-    report('start to ready, schema in place', `${figure(app.readyMs)} ms`, 'at most 800 ms', app.readyMs <= 800)
+    reportResult(
+      'start to ready, schema in place',
+      `${formatNumber(app.readyMs)} ms`,
+      'at most 800 ms',
+      app.readyMs <= 800
+    )
 
-    const visitor = new Visitor(app.url)
-    await visitor.logIn(EMAIL, PASSWORD)
-    if (isAsked('list')) {
-      const guide = await startGuide(mariadb)
+    const visitor = new BenchClient(app.url)
+    await visitor.logIn(BENCH_EMAIL, BENCH_PASSWORD)
+    if (isSelected('list')) {
+      const baseline = await startFlaskBaseline(mariadb)
       try {
-        await measureList(app, visitor, guide)
+        await measureList(app, visitor, baseline)
       } finally {
-        await guide?.stop()
+        await baseline?.stop()
       }
     }
-    if (isAsked('together')) await measureTogether(app, await serve(mariadb))
-    if (isAsked('imports')) await measureImports(() => serve(mariadb))
-    if (isAsked('login')) await measureLogin(app, visitor)
-    if (isAsked('memory')) reportMemory(app, 'MariaDB')
-    if (isAsked('visit')) await measureFirstVisit(app, visitor)
-    if (isAsked('phone')) {
-      const phone = new Visitor(app.url)
-      await phone.logIn(PHONE_EMAIL, PASSWORD)
+    if (isSelected('together')) await measureSharedLists(app, await serve(mariadb))
+    if (isSelected('imports')) await measureImports(() => serve(mariadb))
+    if (isSelected('login')) await measureLogin(app, visitor)
+    if (isSelected('memory')) reportMemory(app, 'MariaDB')
+    if (isSelected('visit')) await measureFirstVisit(app, visitor)
+    if (isSelected('phone')) {
+      const phone = new BenchClient(app.url)
+      await phone.logIn(PHONE_BENCH_EMAIL, BENCH_PASSWORD)
       await measurePhone(phone, servers.env.CARRINHO_TEST_CHROMIUM)
     }
-    if (isAsked('others')) await measureOthers(app, visitor, mariadb)
-    if (isAsked('postgres')) {
-      const postgres = await freshDatabase(servers.env.CARRINHO_TEST_POSTGRES, 'bench')
+    if (isSelected('others')) await measureWithOtherAccounts(app, visitor, mariadb)
+    if (isSelected('postgres')) {
+      const postgres = await createBenchDatabase(servers.env.CARRINHO_TEST_POSTGRES, 'bench')
       cleanups.push(postgres.drop)
       const app = await serve(postgres.url)
-      const visitor = new Visitor(app.url)
-      await visitor.signUp('Ana Martins', EMAIL, PASSWORD)
-      await fillPostgres(postgres.url)
-      const [ms = 0] = await pageMs({ visitor, pids: [app.pid] })
-      report(`${LIST_PAGE}, on PostgreSQL`, `${figure(ms)} ms`, 'told, no aim', true)
+      const visitor = new BenchClient(app.url)
+      await visitor.signUp('Ana Martins', BENCH_EMAIL, BENCH_PASSWORD)
+      await seedPostgresItems(postgres.url)
+      const [ms = 0] = await measurePageCpuMs({ visitor, pids: [app.pid] })
+      reportResult(`${LIST_PAGE_LABEL}, on PostgreSQL`, `${formatNumber(ms)} ms`, 'told, no aim', true)
       reportMemory(app, 'PostgreSQL')
     }
   } finally {
@@ -127,36 +139,36 @@ async function main() {
     for (const cleanup of cleanups) await cleanup()
     await servers.stop()
   }
-  printTable()
-  process.exitCode = allHold() ? 0 : 1
+  printResults()
+  process.exitCode = areAllTargetsMet() ? 0 : 1
 }
 
-function reportMemory(app: Running, engine: string): void {
+function reportMemory(app: RunningServer, engine: string): void {
   const mb = app.residentMb()
-  report(`resident memory after this load, ${engine}`, `${figure(mb)} MB`, 'at most 150 MB', mb <= 150)
+  reportResult(`resident memory after this load, ${engine}`, `${formatNumber(mb)} MB`, 'at most 150 MB', mb <= 150)
 }
 
 /** Who opens the list, and the processes that count, each with its children. */
-interface Side {
-  visitor: Visitor
+interface PageTarget {
+  visitor: BenchClient
   pids: number[]
 }
 
 /** What a signed-in page of the list costs each side in processor time: medians of rounds that take turns, after one that warms up. */
-async function pageMs(...sides: Side[]): Promise<number[]> {
-  for (const { visitor } of sides) {
+async function measurePageCpuMs(...targets: PageTarget[]): Promise<number[]> {
+  for (const { visitor } of targets) {
     if (!(await visitor.open('/carrinho/')).includes('Produto número 19'))
       throw new Error('the page has not all 20 items')
   }
-  const costs = sides.map((): number[] => [])
+  const costs = targets.map((): number[] => [])
   for (let round = 0; round <= ROUNDS; round++) {
-    for (const [which, side] of sides.entries()) costs[which]?.push(await roundMs(side))
+    for (const [index, target] of targets.entries()) costs[index]?.push(await measureRoundCpuMs(target))
   }
-  return costs.map(each => median(each.slice(1)))
+  return costs.map(samples => median(samples.slice(1)))
 }
 
-async function roundMs({ visitor, pids }: Side): Promise<number> {
-  const before = pids.map(clockOf)
+async function measureRoundCpuMs({ visitor, pids }: PageTarget): Promise<number> {
+  const before = pids.map(takeCpuSnapshot)
   const result = await autocannon({
     url: `${visitor.url}/carrinho/`,
     headers: { cookie: visitor.cookie },
@@ -164,53 +176,57 @@ async function roundMs({ visitor, pids }: Side): Promise<number> {
     amount: PAGES
   })
   if (result['2xx'] !== PAGES) throw new Error('not every page came')
-  const used = pids.map((pid, which) => usedSince(before[which] ?? new Map(), clockOf(pid)))
+  const used = pids.map((pid, index) => getCpuMsBetween(before[index] ?? new Map(), takeCpuSnapshot(pid)))
   return used.reduce((sum, ms) => sum + ms, 0) / PAGES
 }
 
 /** @param guide the lab guide's application on the same database, if it can run here */
-async function measureList(app: Running, visitor: Visitor, guide: Running | undefined): Promise<void> {
-  const ours = { visitor, pids: [app.pid] }
-  if (!guide) {
-    const [ms = 0] = await pageMs(ours)
-    return report(LIST_PAGE, `${figure(ms)} ms`, 'told, no aim', true)
+async function measureList(
+  app: RunningServer,
+  visitor: BenchClient,
+  baseline: RunningServer | undefined
+): Promise<void> {
+  const appTarget = { visitor, pids: [app.pid] }
+  if (!baseline) {
+    const [ms = 0] = await measurePageCpuMs(appTarget)
+    return reportResult(LIST_PAGE_LABEL, `${formatNumber(ms)} ms`, 'told, no aim', true)
   }
-  const guest = new Visitor(guide.url)
-  await guest.logIn(EMAIL, PASSWORD)
-  const [ms = 0, guideMs = 0] = await pageMs(ours, { visitor: guest, pids: [guide.pid] })
-  report(
-    LIST_PAGE,
-    `${figure(ms)} ms; the guide's Flask application ${figure(guideMs)} ms: ${figure(ms / guideMs)}`,
+  const baselineVisitor = new BenchClient(baseline.url)
+  await baselineVisitor.logIn(BENCH_EMAIL, BENCH_PASSWORD)
+  const [ms = 0, baselineMs = 0] = await measurePageCpuMs(appTarget, { visitor: baselineVisitor, pids: [baseline.pid] })
+  reportResult(
+    LIST_PAGE_LABEL,
+    `${formatNumber(ms)} ms; the guide's Flask application ${formatNumber(baselineMs)} ms: ${formatNumber(ms / baselineMs)}`,
     "at most a quarter of the guide's Flask application",
-    ms <= guideMs / 4
+    ms <= baselineMs / 4
   )
 }
 
 /** Whether a page costs more, on the web server and in the database, once other people have many items. */
-async function measureOthers(app: Running, visitor: Visitor, url: string): Promise<void> {
+async function measureWithOtherAccounts(app: RunningServer, visitor: BenchClient, url: string): Promise<void> {
   const db = await openMariadb(url)
-  const pid = await db.pid()
+  const pid = await db.findPid()
   const pids = [app.pid, ...(pid === undefined ? [] : [pid])]
-  const [before = 0] = await pageMs({ visitor, pids })
-  await db.addAccounts(1000, OTHERS_ITEMS / 20)
-  await db.addItems(1000, OTHERS_ITEMS / 20, OTHERS_ITEMS)
+  const [before = 0] = await measurePageCpuMs({ visitor, pids })
+  await db.addAccounts(1000, OTHER_ACCOUNTS_ITEMS / 20)
+  await db.addItems(1000, OTHER_ACCOUNTS_ITEMS / 20, OTHER_ACCOUNTS_ITEMS)
   await db.end()
-  if (pid !== undefined) await untilIdle(pid)
-  const [after = 0] = await pageMs({ visitor, pids })
-  report(
+  if (pid !== undefined) await waitUntilIdle(pid)
+  const [after = 0] = await measurePageCpuMs({ visitor, pids })
+  reportResult(
     'the same page, database included, beside a million items of others: processor time to that before',
-    `${figure(after / before)} (${figure(after)} to ${figure(before)} ms)`,
+    `${formatNumber(after / before)} (${formatNumber(after)} to ${formatNumber(before)} ms)`,
     'at most 1.1',
     after / before <= 1.1
   )
 }
 
-async function measureLogin(app: Running, signedIn: Visitor): Promise<void> {
-  const hash = await argon2.hash(PASSWORD, { memoryCost: 19_456, timeCost: 2, parallelism: 1 })
+async function measureLogin(app: RunningServer, signedIn: BenchClient): Promise<void> {
+  const hash = await argon2.hash(BENCH_PASSWORD, { memoryCost: 19_456, timeCost: 2, parallelism: 1 })
   // Capacity, not latency: one login after the other would measure the client's round trips as well. The guests keep the
   // server's one lane for hashing filled, and the comparison hashes one at a time, too.
-  const guests = GUESTS.slice(0, 4).map(email => ({ email, visitor: new Visitor(app.url) }))
-  const perSecond = async (work: () => Promise<unknown>, lanes: number) => {
+  const clients = CONCURRENT_LOGIN_EMAILS.slice(0, 4).map(email => ({ email, visitor: new BenchClient(app.url) }))
+  const measureRate = async (work: () => Promise<unknown>, lanes: number) => {
     const end = performance.now() + 1000 * SECONDS
     let count = 0
     const lane = async () => {
@@ -222,47 +238,47 @@ async function measureLogin(app: Running, signedIn: Visitor): Promise<void> {
   const logins: number[] = []
   const hashes: number[] = []
   for (let round = 0; round < ROUNDS; round++) {
-    hashes.push(await perSecond(() => argon2.verify(hash, PASSWORD), hashLanes))
-    const idle = [...guests]
+    hashes.push(await measureRate(() => argon2.verify(hash, BENCH_PASSWORD), PASSWORD_HASH_CONCURRENCY))
+    const idle = [...clients]
     logins.push(
-      await perSecond(async () => {
-        const guest = idle.pop() as (typeof guests)[number]
-        await guest.visitor.reset()
-        await guest.visitor.timeLogin(guest.email, PASSWORD)
-        idle.push(guest)
-      }, guests.length)
+      await measureRate(async () => {
+        const client = idle.pop() as (typeof clients)[number]
+        await client.visitor.reset()
+        await client.visitor.timeLogin(client.email, BENCH_PASSWORD)
+        idle.push(client)
+      }, clients.length)
     )
   }
   const cost = median(hashes) / median(logins)
-  report(
+  reportResult(
     "what a login costs, to argon2's own cost",
-    `${figure(cost)} (${figure(median(logins))} logins to ${figure(median(hashes))} hashes/s)`,
+    `${formatNumber(cost)} (${formatNumber(median(logins))} logins to ${formatNumber(median(hashes))} hashes/s)`,
     'at most 1.15',
     cost <= 1.15
   )
 
-  let busy = true
-  const crowd = GUESTS.map(async email => {
-    const one = new Visitor(app.url)
-    while (busy) {
-      await one.reset()
-      await one.timeLogin(email, PASSWORD)
+  let isRunning = true
+  const loginLoops = CONCURRENT_LOGIN_EMAILS.map(async email => {
+    const loginVisitor = new BenchClient(app.url)
+    while (isRunning) {
+      await loginVisitor.reset()
+      await loginVisitor.timeLogin(email, BENCH_PASSWORD)
     }
   })
   // A person's pace, not a flood: what is asked is how long a page waits for other people's logins.
-  const { p99Ms } = await load({
+  const { p99Ms } = await runLoad({
     url: `${app.url}/carrinho/`,
     headers: { cookie: signedIn.cookie },
     connections: 4,
     overallRate: 100,
     duration: 3 * SECONDS
   })
-  busy = false
-  await Promise.all(crowd)
-  report('other requests while 8 logins run at once: p99', `${p99Ms} ms`, 'under 50 ms', p99Ms < 50)
+  isRunning = false
+  await Promise.all(loginLoops)
+  reportResult('other requests while 8 logins run at once: p99', `${p99Ms} ms`, 'under 50 ms', p99Ms < 50)
 }
 
-async function measureFirstVisit(app: Running, visitor: Visitor): Promise<void> {
+async function measureFirstVisit(app: RunningServer, visitor: BenchClient): Promise<void> {
   const headers = { cookie: visitor.cookie, 'accept-encoding': 'br' }
   const transferred = (path: string) => rawFetch(app.url + path, headers)
   const page = await transferred('/carrinho/')
@@ -272,7 +288,7 @@ async function measureFirstVisit(app: Running, visitor: Visitor): Promise<void> 
   let bytes = page.body.length
   for (const asset of assets) bytes += (await transferred(asset)).body.length
   const kb = bytes / 1024
-  report('first visit of the list, all it loads, brotli', `${figure(kb)} KB`, 'under 36 KB', kb < 36)
+  reportResult('first visit of the list, all it loads, brotli', `${formatNumber(kb)} KB`, 'under 36 KB', kb < 36)
 }
 
 function rawFetch(url: string, headers: Record<string, string>): Promise<{ body: Buffer; encoding: string }> {

@@ -3,31 +3,31 @@ import { DatabaseSync } from '@photostructure/sqlite'
 import argon2 from 'argon2'
 import mysql from 'mysql2/promise'
 import pg from 'pg'
-import { parentOf, processName } from './cpu.ts'
-import { PASSWORD } from './fill.ts'
+import { getParentPid, getProcessName } from './cpu.ts'
+import { BENCH_PASSWORD } from './fill.ts'
 
 /** Five items a visit, so that those of an account lie where its visits left them, between other people's. */
-const PER_VISIT = 5
-const BATCH = 100_000
+const ITEMS_PER_VISIT = 5
+const BATCH_SIZE = 100_000
 
-export interface Filled {
+export interface BenchDatabase {
   run(sql: string): Promise<unknown>
   /** Accounts from id `from` on, each with its list, a session and no item. */
   addAccounts(from: number, count: number): Promise<void>
   /** So many items in all, each with its change, for the accounts from id `from` on. */
   addItems(from: number, accounts: number, count: number): Promise<void>
   /** Bytes of each table with its indexes. */
-  sizes(): Promise<Record<string, number>>
+  getTableSizes(): Promise<Record<string, number>>
   /** Of the database's first process; undefined where that is on another machine. */
-  pid(): Promise<number | undefined>
+  findPid(): Promise<number | undefined>
   end(): Promise<void>
 }
 
-export const emailOf = (account: number) => `p${account}@example.org`
+export const getAccountEmail = (account: number) => `p${account}@example.org`
 const TABLES = ['clientes', 'compras', 'lists', 'changes', 'sessions']
 
 /** What both databases understand, but for how they count (`n`), hash, and make JSON and keys. */
-interface Spelling {
+interface SqlDialect {
   series(from: number, to: number): string
   /** Whole numbers by whole numbers. */
   divide(a: string, b: number): string
@@ -37,7 +37,7 @@ interface Spelling {
   key: string
 }
 
-const mariadb: Spelling = {
+const mariadb: SqlDialect = {
   series: (from, to) => `(select seq as n from seq_${from}_to_${to}) s`,
   divide: (a, b) => `(${a} div ${b})`,
   concat: (...parts) => `concat(${parts.join(', ')})`,
@@ -45,7 +45,7 @@ const mariadb: Spelling = {
   json: pairs => `json_object(${pairs})`,
   key: 'uuid()'
 }
-const postgres: Spelling = {
+const postgres: SqlDialect = {
   series: (from, to) => `generate_series(${from}, ${to}) as s(n)`,
   divide: (a, b) => `(${a} / ${b})`,
   concat: (...parts) => `concat(${parts.join(', ')})`,
@@ -53,7 +53,7 @@ const postgres: Spelling = {
   json: pairs => `json_build_object(${pairs})::text`,
   key: 'gen_random_uuid()::text'
 }
-const sqlite: Spelling = {
+const sqlite: SqlDialect = {
   series: (from, to) =>
     `(with recursive s(n) as (select ${from} union all select n + 1 from s where n < ${to}) select n from s) s`,
   divide: (a, b) => `(${a} / ${b})`,
@@ -63,11 +63,11 @@ const sqlite: Spelling = {
   key: 'lower(hex(randomblob(16)))'
 }
 
-async function filler(
-  { series, divide, concat, hash, json, key }: Spelling,
+async function createSeeders(
+  { series, divide, concat, hash, json, key }: SqlDialect,
   run: (sql: string) => Promise<unknown>
-): Promise<Pick<Filled, 'addAccounts' | 'addItems'>> {
-  const password = await argon2.hash(PASSWORD, { memoryCost: 19_456, timeCost: 2, parallelism: 1 })
+): Promise<Pick<BenchDatabase, 'addAccounts' | 'addItems'>> {
+  const password = await argon2.hash(BENCH_PASSWORD, { memoryCost: 19_456, timeCost: 2, parallelism: 1 })
   const now = Date.now()
   return {
     async addAccounts(from, count) {
@@ -84,12 +84,12 @@ async function filler(
         from ${accounts}`)
     },
     async addItems(from, accounts, count) {
-      const account = `${from} + ${divide('n', PER_VISIT)} % ${accounts}`
-      const version = `${divide('n', PER_VISIT * accounts)} * ${PER_VISIT} + n % ${PER_VISIT} + 1`
+      const account = `${from} + ${divide('n', ITEMS_PER_VISIT)} % ${accounts}`
+      const version = `${divide('n', ITEMS_PER_VISIT * accounts)} * ${ITEMS_PER_VISIT} + n % ${ITEMS_PER_VISIT} + 1`
       const type = concat("'Produto número '", 'n % 500')
       const quantity = '1 + n % 12'
-      for (let first = 0; first < count; first += BATCH) {
-        const numbers = series(first, Math.min(first + BATCH, count) - 1)
+      for (let first = 0; first < count; first += BATCH_SIZE) {
+        const numbers = series(first, Math.min(first + BATCH_SIZE, count) - 1)
         await run(`insert into compras (id_cliente, tipo, quantidade, local)
           select ${account}, ${type}, ${quantity}, 'Mercearia' from ${numbers}`)
         await run(`insert into changes
@@ -98,19 +98,19 @@ async function filler(
             ${json(`'type', ${type}, 'quantity', ${quantity}, 'shop', 'Mercearia'`)}, ${now}
           from ${numbers}`)
       }
-      await run(`update lists set version = ${Math.ceil(count / accounts) + PER_VISIT}
+      await run(`update lists set version = ${Math.ceil(count / accounts) + ITEMS_PER_VISIT}
         where id between ${from} and ${from + accounts - 1}`)
     }
   }
 }
 
-export async function openMariadb(url: string): Promise<Filled> {
+export async function openMariadb(url: string): Promise<BenchDatabase> {
   const db = await mysql.createConnection(url)
   const run = (sql: string) => db.query(sql)
   return {
     run,
-    ...(await filler(mariadb, run)),
-    async sizes() {
+    ...(await createSeeders(mariadb, run)),
+    async getTableSizes() {
       await db.query(`analyze table ${TABLES.join(', ')}`)
       const [rows] = await db.query<mysql.RowDataPacket[]>(
         `select table_name as name, data_length + index_length as bytes from information_schema.tables
@@ -118,11 +118,11 @@ export async function openMariadb(url: string): Promise<Filled> {
       )
       return Object.fromEntries(rows.map(({ name, bytes }) => [name, Number(bytes)]))
     },
-    async pid() {
+    async findPid() {
       const [[row]] = await db.query<mysql.RowDataPacket[]>('select @@pid_file as file')
       try {
         const pid = Number(readFileSync(row?.file, 'utf8'))
-        return /^(mariadbd|mysqld)/.test(processName(pid) ?? '') ? pid : undefined
+        return /^(mariadbd|mysqld)/.test(getProcessName(pid) ?? '') ? pid : undefined
       } catch {
         return undefined
       }
@@ -131,14 +131,14 @@ export async function openMariadb(url: string): Promise<Filled> {
   }
 }
 
-export async function openPostgres(url: string): Promise<Filled> {
+export async function openPostgres(url: string): Promise<BenchDatabase> {
   const db = new pg.Client({ connectionString: url })
   await db.connect()
   const run = (sql: string) => db.query(sql)
   return {
     run,
-    ...(await filler(postgres, run)),
-    async sizes() {
+    ...(await createSeeders(postgres, run)),
+    async getTableSizes() {
       for (const table of TABLES) await db.query(`vacuum analyze ${table}`)
       const { rows } = await db.query(
         `select relname as name, pg_total_relation_size(oid) as bytes from pg_class
@@ -146,24 +146,24 @@ export async function openPostgres(url: string): Promise<Filled> {
       )
       return Object.fromEntries(rows.map(({ name, bytes }) => [name, Number(bytes)]))
     },
-    async pid() {
+    async findPid() {
       const { rows } = await db.query('select pg_backend_pid() as pid')
-      const parent = parentOf(rows[0].pid)
-      return parent !== undefined && processName(parent) === 'postgres' ? parent : undefined
+      const parent = getParentPid(rows[0].pid)
+      return parent !== undefined && getProcessName(parent) === 'postgres' ? parent : undefined
     },
     end: () => db.end()
   }
 }
 
 /** @param folder the web server's DATA_DIR, after `migrate` */
-export async function openSqlite(folder: string): Promise<Filled> {
+export async function openSqlite(folder: string): Promise<BenchDatabase> {
   const db = new DatabaseSync(`${folder}/carrinho.db`, { timeout: 60_000 })
   const run = async (sql: string) => db.exec(sql)
   return {
     run,
-    ...(await filler(sqlite, run)),
-    sizes: async () => ({}),
-    pid: async () => undefined,
+    ...(await createSeeders(sqlite, run)),
+    getTableSizes: async () => ({}),
+    findPid: async () => undefined,
     async end() {
       db.close()
     }

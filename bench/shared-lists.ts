@@ -1,113 +1,118 @@
 /** `npm run bench -- together`: what it costs that several people use a list, and have it open. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import autocannon from 'autocannon'
-import { Browser } from '../lab/workload/browser.ts'
+import { SimulatedBrowser } from '../lab/workload/browser.ts'
 import { getForm } from '../lab/workload/forms.ts'
-import { LIST, ListPage } from '../lab/workload/list-page.ts'
-import { signUp } from '../lab/workload/sign-up.ts'
-import { clockOf, usedSince } from './cpu.ts'
-import type { Running } from './processes.ts'
-import { figure, median, report } from './results.ts'
-import { openStreams, STREAMS } from './streams.ts'
+import { FIRST_LIST_PATH, ListPage } from '../lab/workload/list-page.ts'
+import { signUpThroughForm } from '../lab/workload/sign-up.ts'
+import { getCpuMsBetween, takeCpuSnapshot } from './cpu.ts'
+import type { RunningServer } from './processes.ts'
+import { formatNumber, median, reportResult } from './results.ts'
+import { openLiveUpdateStreams, STREAM_COUNT } from './streams.ts'
 
-const PEOPLE = 10
+const MEMBER_COUNT = 10
 const ITEMS = 20
 const ROUNDS = 9
 const PAGES = 1000
-const QUIET_MS = 10_000
+const IDLE_MS = 10_000
 
 let accounts = 0
-async function newPerson(site: string): Promise<Browser> {
+async function signUpUser(site: string): Promise<SimulatedBrowser> {
   accounts += 1
-  const browser = new Browser(site)
+  const browser = new SimulatedBrowser(site)
   const email = `pessoa${accounts}@example.org`
-  await signUp(browser, { name: `Pessoa ${accounts}`, email, password: 'uma palavra-passe longa' })
+  await signUpThroughForm(browser, { name: `Pessoa ${accounts}`, email, password: 'uma palavra-passe longa' })
   return browser
 }
 
 /** Somebody with a list of 20 items. */
-async function withList(site: string): Promise<Browser> {
-  const owner = await newPerson(site)
+async function signUpUserWithList(site: string): Promise<SimulatedBrowser> {
+  const owner = await signUpUser(site)
   for (let n = 0; n < ITEMS; n += 1) {
-    const page = new ListPage((await owner.get(LIST)).body, true)
+    const page = new ListPage((await owner.get(FIRST_LIST_PATH)).body, true)
     await page.add({ name: `Produto ${n}`, quantity: 1 + n, unit: '', shop: 'Mercado' }, false)?.send(owner)
   }
   return owner
 }
 
-async function join(owner: Browser, site: string): Promise<{ guest: Browser; path: string }> {
+async function addMember(owner: SimulatedBrowser, site: string): Promise<{ member: SimulatedBrowser; path: string }> {
   const action = '/carrinho/partilhar'
-  const made = await owner.post(getForm((await owner.get(action)).body, action).press({}))
-  const link = /\/convite\/[\w-]+/.exec(made.body)?.[0] ?? ''
-  const guest = await newPerson(site)
-  const { headers } = await guest.post(getForm((await guest.get(link)).body, link).press())
-  return { guest, path: String(headers.location) }
+  const response = await owner.post(getForm((await owner.get(action)).body, action).buildSubmission({}))
+  const link = /\/convite\/[\w-]+/.exec(response.body)?.[0] ?? ''
+  const member = await signUpUser(site)
+  const { headers } = await member.post(getForm((await member.get(link)).body, link).buildSubmission())
+  return { member, path: String(headers.location) }
 }
 
 /** Half of the list is ticked off, each time by the next of these. */
-async function tickHalf(people: readonly { guest: Browser; path: string }[]): Promise<void> {
+async function tickHalf(members: readonly { member: SimulatedBrowser; path: string }[]): Promise<void> {
   for (let n = 0; n < ITEMS / 2; n += 1) {
-    const { guest, path } = people[n % people.length] as (typeof people)[number]
-    const page = new ListPage((await guest.get(path)).body, true)
+    const { member, path } = members[n % members.length] as (typeof members)[number]
+    const page = new ListPage((await member.get(path)).body, true)
     const row = page.rows.find(({ done }) => !done)
-    if (row) await page.tick(row, true)?.send(guest)
+    if (row) await page.tick(row, true)?.send(member)
   }
 }
 
-async function comparePages(app: Running): Promise<void> {
-  const [alone, owner] = [await withList(app.url), await withList(app.url)]
-  const others = []
-  while (others.length < PEOPLE - 1) others.push(await join(owner, app.url))
-  await tickHalf([{ guest: alone, path: LIST }])
-  await tickHalf(others)
-  const cost = async (browser: Browser) => {
-    const before = clockOf(app.pid)
+async function comparePages(app: RunningServer): Promise<void> {
+  const [soleOwner, owner] = [await signUpUserWithList(app.url), await signUpUserWithList(app.url)]
+  const members = []
+  while (members.length < MEMBER_COUNT - 1) members.push(await addMember(owner, app.url))
+  await tickHalf([{ member: soleOwner, path: FIRST_LIST_PATH }])
+  await tickHalf(members)
+  const measurePageCpuMs = async (browser: SimulatedBrowser) => {
+    const before = takeCpuSnapshot(app.pid)
     const headers = { cookie: browser.cookie }
-    const { non2xx, errors } = await autocannon({ url: app.url + LIST, headers, connections: 8, amount: PAGES })
+    const { non2xx, errors } = await autocannon({
+      url: app.url + FIRST_LIST_PATH,
+      headers,
+      connections: 8,
+      amount: PAGES
+    })
     if (non2xx + errors > 0) throw new Error('not every page came')
-    return usedSince(before, clockOf(app.pid)) / PAGES
+    return getCpuMsBetween(before, takeCpuSnapshot(app.pid)) / PAGES
   }
-  await cost(alone)
+  await measurePageCpuMs(soleOwner)
   const ratios: number[] = []
   for (let round = 0; round < ROUNDS; round += 1) {
-    const one = await cost(alone)
-    ratios.push((await cost(owner)) / one)
+    const singleUserCost = await measurePageCpuMs(soleOwner)
+    ratios.push((await measurePageCpuMs(owner)) / singleUserCost)
   }
   const ratio = median(ratios)
-  report(
-    `the page of a list that ${PEOPLE} people use, to that of one person`,
-    figure(ratio),
+  reportResult(
+    `the page of a list that ${MEMBER_COUNT} people use, to that of one person`,
+    formatNumber(ratio),
     'at most 1.1',
     ratio <= 1.1
   )
 }
 
-async function measureStreams(app: Running): Promise<void> {
-  const people: Browser[] = []
-  while (people.length < STREAMS) people.push(await newPerson(app.url))
-  await sleep(QUIET_MS)
+async function measureStreams(app: RunningServer): Promise<void> {
+  const users: SimulatedBrowser[] = []
+  while (users.length < STREAM_COUNT) users.push(await signUpUser(app.url))
+  await sleep(IDLE_MS)
   const before = app.residentMb()
-  const close = await openStreams(
+  const close = await openLiveUpdateStreams(
     app.url,
-    people.map(({ cookie }) => cookie)
+    users.map(({ cookie }) => cookie)
   )
   await sleep(5_000)
-  const clock = clockOf(app.pid)
-  await sleep(QUIET_MS)
-  const share = usedSince(clock, clockOf(app.pid)) / QUIET_MS
+  const snapshot = takeCpuSnapshot(app.pid)
+  await sleep(IDLE_MS)
+  const cpuShare = getCpuMsBetween(snapshot, takeCpuSnapshot(app.pid)) / IDLE_MS
   const mb = app.residentMb() - before
   close()
-  report(`${STREAMS} open streams: memory more`, `${figure(mb)} MB`, 'at most 40 MB', mb <= 40)
-  report(
-    `${STREAMS} open streams while nothing happens: of one processor`,
-    `${figure(100 * share)} %`,
+  reportResult(`${STREAM_COUNT} open streams: memory more`, `${formatNumber(mb)} MB`, 'at most 40 MB', mb <= 40)
+  reportResult(
+    `${STREAM_COUNT} open streams while nothing happens: of one processor`,
+    `${formatNumber(100 * cpuShare)} %`,
     'under 2 %',
-    share < 0.02
+    cpuShare < 0.02
   )
 }
 
 /** @param fresh a server that has done nothing yet, so that what it needs is the streams' */
-export async function measureTogether(app: Running, fresh: Running): Promise<void> {
+export async function measureSharedLists(app: RunningServer, idleApp: RunningServer): Promise<void> {
   await comparePages(app)
-  await measureStreams(fresh)
+  await measureStreams(idleApp)
 }

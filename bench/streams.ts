@@ -1,13 +1,13 @@
 import { once } from 'node:events'
 import { get, type IncomingMessage } from 'node:http'
 
-export const STREAMS = 500
+export const STREAM_COUNT = 500
 
 /**
  * Opens the stream of live updates once for each cookie, as a page does. Returns a function that closes them all, and throws if
  * one had ended before: the figures would then be of fewer streams than they say.
  */
-export async function openStreams(site: string, cookies: readonly string[]): Promise<() => void> {
+export async function openLiveUpdateStreams(site: string, cookies: readonly string[]): Promise<() => void> {
   const streams: IncomingMessage[] = []
   for (const cookie of cookies) {
     const request = get(`${site}/eventos`, { headers: { cookie, accept: 'text/event-stream' }, agent: false })

@@ -1,13 +1,13 @@
 import { relative } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { faultKinds, parseFault } from './faults/index.ts'
-import { publishRuns, rewriteReport, writeOverview } from './report/files.ts'
+import { FAULT_NAMES, parseFault } from './faults/index.ts'
+import { publishMarkdownReport, regenerateReport, writeOverviewPage } from './report/files.ts'
 import { listenForInterrupt } from './runner/interrupt.ts'
 import { Lab, ROOT_DIR } from './runner/lab.ts'
 import { isHost } from './runner/network.ts'
-import { describeHttps, publishedAt } from './runner/published.ts'
+import { getHttpsInstructions, getPublishedEndpoints } from './runner/published.ts'
 import { runScenario } from './runner/run.ts'
-import { findScenario, scenarios } from './scenarios/index.ts'
+import { getScenario, scenarios } from './scenarios/index.ts'
 
 const USAGE = `npm run lab -- COMMAND
 
@@ -21,7 +21,7 @@ const USAGE = `npm run lab -- COMMAND
   report [NN] [--to FOLDER]  draws the report of the last run of NN again; without NN, all runs on one page, or as a
                              Markdown page with its plots in a folder
   break FAULT [HOST…] [--for SECONDS] [--in NN]
-                             breaks hosts of the running lab and heals them: ${faultKinds.join(', ')}
+                             breaks hosts of the running lab and heals them: ${FAULT_NAMES.join(', ')}
 
   LAB_NET=192.168.1          other addresses, for a second lab or the report's own
   LAB_ADDRESS=192.168.1.20   this computer's own address, on which phones shall reach the site
@@ -30,9 +30,9 @@ const USAGE = `npm run lab -- COMMAND
   LAB_TIME_FACTOR=2          more patience on a slow machine`
 
 function takeOption(args: string[], name: string): string | undefined {
-  const at = args.indexOf(name)
-  if (at === -1) return undefined
-  return args.splice(at, 2)[1]
+  const index = args.indexOf(name)
+  if (index === -1) return undefined
+  return args.splice(index, 2)[1]
 }
 
 function takeNumber(args: string[], name: string, max: number): number | undefined {
@@ -44,20 +44,22 @@ function takeNumber(args: string[], name: string, max: number): number | undefin
 }
 
 function takeFlag(args: string[], name: string): boolean {
-  const at = args.indexOf(name)
-  if (at !== -1) args.splice(at, 1)
-  return at !== -1
+  const index = args.indexOf(name)
+  if (index !== -1) args.splice(index, 1)
+  return index !== -1
 }
 
 /** A broken promise has a code of its own: whoever runs this again because machines are busy must not run that again. */
 const EXIT_CODES = { passed: 0, failed: 1, 'promise broken': 3 } as const
 
-const say = (text: string) => console.log(`  ${text}`)
+const print = (text: string) => console.log(`  ${text}`)
 
-async function breakIt(args: string[]): Promise<void> {
+async function runBreakCommand(args: string[]): Promise<void> {
   const seconds = Number(takeOption(args, '--for') ?? 10)
-  const asked = takeOption(args, '--in')
-  const lab = asked ? new Lab(findScenario(asked).number) : await Lab.findRunning(scenarios.map(({ number }) => number))
+  const scenarioName = takeOption(args, '--in')
+  const lab = scenarioName
+    ? new Lab(getScenario(scenarioName).number)
+    : await Lab.findRunning(scenarios.map(({ number }) => number))
   if (!lab) throw new Error('no lab is up: `npm run lab -- up 04` starts one')
   if (!(seconds >= 0 && seconds <= 600)) throw new Error('--for: expects seconds, at most 600')
   const [kind = '', ...hosts] = args
@@ -79,10 +81,10 @@ async function breakIt(args: string[]): Promise<void> {
   console.log('healed')
 }
 
-async function up(lab: Lab): Promise<number> {
+async function runUpCommand(lab: Lab): Promise<number> {
   const interrupt = listenForInterrupt({ first: 'taking down what was started', second: 'ending at once' })
   try {
-    await lab.up(say, interrupt.signal)
+    await lab.up(print, interrupt.signal)
   } catch (error) {
     if (!interrupt.signal.aborted) throw error
   }
@@ -91,10 +93,10 @@ async function up(lab: Lab): Promise<number> {
     return 130
   }
   if (!lab.hosts.includes('door')) return 0
-  const { site, statistics } = publishedAt()
-  say(`the site: ${site}`)
-  if (lab.hosts.includes('haproxy01')) say(`statistics: ${statistics} (haproxy, haproxy)`)
-  if (lab.hasHttps) for (const line of describeHttps(lab.scenario)) say(line)
+  const { site, statistics } = getPublishedEndpoints()
+  print(`the site: ${site}`)
+  if (lab.hosts.includes('haproxy01')) print(`statistics: ${statistics} (haproxy, haproxy)`)
+  if (lab.hasHttps) for (const line of getHttpsInstructions(lab.scenario)) print(line)
   return 0
 }
 
@@ -115,22 +117,26 @@ async function main([command = '', ...args]: string[]): Promise<number> {
       for (const { number, title, source } of scenarios) console.log(`${number}  ${title}\n    ${source}`)
       return 0
     case 'up':
-      return up(new Lab(findScenario(args[0]).number))
+      return runUpCommand(new Lab(getScenario(args[0]).number))
     case 'run':
-      return EXIT_CODES[await runScenario(findScenario(args[0]), keep, settings)]
+      return EXIT_CODES[await runScenario(getScenario(args[0]), keep, settings)]
     case 'down':
       await new Lab('04').down(withData)
       return 0
     case 'report':
-      say(
+      print(
         relative(
           ROOT_DIR,
-          folder ? publishRuns(folder) : args[0] ? rewriteReport(findScenario(args[0]).number) : writeOverview()
+          folder
+            ? publishMarkdownReport(folder)
+            : args[0]
+              ? regenerateReport(getScenario(args[0]).number)
+              : writeOverviewPage()
         )
       )
       return 0
     case 'break':
-      await breakIt(args)
+      await runBreakCommand(args)
       return 0
     default:
       console.error(USAGE)

@@ -34,15 +34,15 @@ const inputs = [
 ]
 
 /** Every file under `path`, relative to `base`. Names that start with a dot are ours, not output. */
-function filesUnder(path, base = path) {
-  const found = []
+function listFiles(path, base = path) {
+  const files = []
   for (const entry of readdirSync(path, { withFileTypes: true })) {
     if (entry.name.startsWith('.')) continue
     const full = join(path, entry.name)
-    if (entry.isDirectory()) found.push(...filesUnder(full, base))
-    else found.push(relative(base, full))
+    if (entry.isDirectory()) files.push(...listFiles(full, base))
+    else files.push(relative(base, full))
   }
-  return found
+  return files
 }
 
 /** One line per input with size and time of change, so that a removed file changes it as well. */
@@ -54,7 +54,7 @@ function describeInputs() {
   }
   for (const input of inputs) {
     const stats = statSync(join(root, input), { throwIfNoEntry: false })
-    if (stats?.isDirectory()) for (const file of filesUnder(join(root, input))) add(join(input, file))
+    if (stats?.isDirectory()) for (const file of listFiles(join(root, input))) add(join(input, file))
     else if (stats) add(input)
   }
   return lines.sort().join('\n')
@@ -78,7 +78,7 @@ function isRunning(pid) {
 }
 
 /** Waits while another build runs. The lock of a build that died is taken over. */
-async function takeLock() {
+async function acquireLock() {
   mkdirSync(dist, { recursive: true })
   const deadline = Date.now() + 120_000
   while (true) {
@@ -106,26 +106,26 @@ async function takeLock() {
 }
 
 /** Moves the new files into dist one by one, so that a server running from it never sees a gap. */
-function publish(fresh) {
-  const wanted = filesUnder(fresh)
-  for (const file of wanted) {
+function publish(stagingDir) {
+  const builtFiles = listFiles(stagingDir)
+  for (const file of builtFiles) {
     mkdirSync(dirname(join(dist, file)), { recursive: true })
-    renameSync(join(fresh, file), join(dist, file))
+    renameSync(join(stagingDir, file), join(dist, file))
   }
-  const keep = new Set(wanted)
-  for (const file of filesUnder(dist)) if (!keep.has(file)) rmSync(join(dist, file))
+  const keep = new Set(builtFiles)
+  for (const file of listFiles(dist)) if (!keep.has(file)) rmSync(join(dist, file))
 }
 
 async function build() {
   const { bundle, bundlePrograms } = await import('./bundle.mjs')
-  const fresh = join(dist, `.next-${process.pid}`)
+  const stagingDir = join(dist, `.next-${process.pid}`)
   try {
-    await bundlePrograms(root, fresh)
-    chmodSync(join(fresh, 'cli.js'), 0o755)
-    await bundle(root, join(fresh, 'static'))
-    publish(fresh)
+    await bundlePrograms(root, stagingDir)
+    chmodSync(join(stagingDir, 'cli.js'), 0o755)
+    await bundle(root, join(stagingDir, 'static'))
+    publish(stagingDir)
   } finally {
-    rmSync(fresh, { recursive: true, force: true })
+    rmSync(stagingDir, { recursive: true, force: true })
   }
 }
 
@@ -138,7 +138,7 @@ async function main() {
     console.error('There is no dist/ and no esbuild to make it with. Run `npm install` first.')
     return 1
   }
-  await takeLock()
+  await acquireLock()
   try {
     stamp = describeInputs()
     if (isUpToDate(stamp)) return 0

@@ -6,14 +6,14 @@ import { brotliCompress, constants, gzip } from 'node:zlib'
 import { build } from 'esbuild'
 
 /** The oldest that everything has to work in; `test/browser/old-browsers.ts` holds it to that. */
-const BROWSERS = ['safari14', 'chrome87', 'firefox84']
+const BROWSER_TARGETS = ['safari14', 'chrome87', 'firefox84']
 
 const compressors = {
   br: content => promisify(brotliCompress)(content, { params: { [constants.BROTLI_PARAM_QUALITY]: 11 } }),
   gz: content => promisify(gzip)(content, { level: 9 })
 }
 
-const filesIn = async folder =>
+const listFiles = async folder =>
   (await readdir(folder, { withFileTypes: true }))
     .filter(entry => entry.isFile())
     .map(entry => join(folder, entry.name))
@@ -30,25 +30,25 @@ function getAssetName(file) {
 
 /** The one script that fetches another. Each is a file whole: what both use is in both, or it would be a third to wait for. */
 const isApp = ({ out }) => out === 'app'
-const fetchedLater = names => ({
+const hashedImportsPlugin = hashedNames => ({
   name: 'a script that is fetched by its hashed name',
   setup(build) {
     build.onResolve({ filter: /./ }, ({ kind, path }) =>
       kind === 'dynamic-import'
-        ? { path: `${PUBLIC_PATH}/${names[`${getAssetName(path)}.js`]}`, external: true }
+        ? { path: `${PUBLIC_PATH}/${hashedNames[`${getAssetName(path)}.js`]}`, external: true }
         : undefined
     )
   }
 })
 
 /** Packages with native code, which is looked for beside them; two that others ask for, and go without; one that servers load late. */
-const LEFT_APART = ['argon2', '@photostructure/sqlite', 'sharp', 'pg-native', 'chokidar', 'openid-client']
+const EXTERNAL_PACKAGES = ['argon2', '@photostructure/sqlite', 'sharp', 'pg-native', 'chokidar', 'openid-client']
 
 /**
  * What keeps its name from build to build: the command, the process that it starts for files, and what either loads only once
  * it needs it, which may be after a build beside it; the others are asked for by tests and the lab.
  */
-const NAMED = [
+const ENTRY_POINTS = [
   ...[
     'cli',
     'files/worker',
@@ -66,7 +66,7 @@ const NAMED = [
 export const bundlePrograms = (root, toDir) =>
   build({
     absWorkingDir: root,
-    entryPoints: NAMED.map(name => `src/${name}.ts`),
+    entryPoints: ENTRY_POINTS.map(name => `src/${name}.ts`),
     outdir: toDir,
     entryNames: '[name]',
     bundle: true,
@@ -74,7 +74,7 @@ export const bundlePrograms = (root, toDir) =>
     format: 'esm',
     platform: 'node',
     target: 'node20',
-    external: LEFT_APART,
+    external: EXTERNAL_PACKAGES,
     // Older packages call it, and modules have none.
     banner: { js: "import { createRequire } from 'node:module'; const require = createRequire(import.meta.url);" },
     logLevel: 'warning'
@@ -86,11 +86,11 @@ export const bundlePrograms = (root, toDir) =>
  */
 export async function bundle(root, toDir) {
   await rm(toDir, { recursive: true, force: true })
-  const sources = [...(await filesIn(join(root, 'web/entries'))), join(root, 'web/service-worker.ts')]
+  const sources = [...(await listFiles(join(root, 'web/entries'))), join(root, 'web/service-worker.ts')]
   const scripts = sources.map(file => ({ in: file, out: getAssetName(file) }))
-  const others = await filesIn(join(root, 'static'))
-  const names = {}
-  const make = async (entryPoints, plugins = []) => {
+  const staticFiles = await listFiles(join(root, 'static'))
+  const hashedNames = {}
+  const bundleEntries = async (entryPoints, plugins = []) => {
     const { metafile } = await build({
       absWorkingDir: root,
       entryPoints,
@@ -105,7 +105,7 @@ export async function bundle(root, toDir) {
       minify: true,
       format: 'esm',
       charset: 'utf8',
-      target: BROWSERS,
+      target: BROWSER_TARGETS,
       // esbuild takes Safari 14.0 for a browser without it, for a bug in a corner that nothing here comes near.
       supported: { destructuring: true },
       metafile: true,
@@ -113,31 +113,34 @@ export async function bundle(root, toDir) {
     })
     for (const output of Object.keys(metafile.outputs)) {
       const name = basename(output)
-      names[name.replace(/\.[0-9A-Z]{8}(?=\.\w+$)/, '')] = name
+      hashedNames[name.replace(/\.[0-9A-Z]{8}(?=\.\w+$)/, '')] = name
     }
   }
-  const [last, first] = [scripts.filter(isApp), scripts.filter(file => !isApp(file))]
-  await make([...first, ...others.filter(file => extname(file) !== '.webmanifest')])
-  await make(last, [fetchedLater(names)])
-  for (const file of others.filter(other => extname(other) === '.webmanifest')) await addWebManifest(file, names, toDir)
-  await Promise.all(Object.values(names).map(name => compress(join(toDir, name))))
-  await writeFile(join(toDir, 'manifest.json'), JSON.stringify(names))
+  const [appScripts, otherScripts] = [scripts.filter(isApp), scripts.filter(file => !isApp(file))]
+  await bundleEntries([...otherScripts, ...staticFiles.filter(file => extname(file) !== '.webmanifest')])
+  await bundleEntries(appScripts, [hashedImportsPlugin(hashedNames)])
+  for (const file of staticFiles.filter(other => extname(other) === '.webmanifest'))
+    await addWebManifest(file, hashedNames, toDir)
+  await Promise.all(Object.values(hashedNames).map(name => compress(join(toDir, name))))
+  await writeFile(join(toDir, 'manifest.json'), JSON.stringify(hashedNames))
 }
 
 /** esbuild does not look into it: its icons get their hashed names here. */
-async function addWebManifest(file, names, toDir) {
+async function addWebManifest(file, hashedNames, toDir) {
   const content = JSON.parse(await readFile(file, 'utf8'))
-  for (const icon of content.icons) icon.src = names[icon.src]
+  for (const icon of content.icons) icon.src = hashedNames[icon.src]
   const text = JSON.stringify(content)
   const hash = createHash('sha256').update(text).digest('hex').slice(0, 8).toUpperCase()
   const name = basename(file)
-  names[name] = name.replace('.', `.${hash}.`)
-  await writeFile(join(toDir, names[name]), text)
+  hashedNames[name] = name.replace('.', `.${hash}.`)
+  await writeFile(join(toDir, hashedNames[name]), text)
 }
 
 async function compress(file) {
   const content = await readFile(file)
   await Promise.all(
-    Object.entries(compressors).map(async ([suffix, make]) => writeFile(`${file}.${suffix}`, await make(content)))
+    Object.entries(compressors).map(async ([suffix, compressor]) =>
+      writeFile(`${file}.${suffix}`, await compressor(content))
+    )
   )
 }

@@ -31,7 +31,7 @@ const services = {
   caddy: 'caddy'
 }
 
-function osRelease() {
+function readOsRelease() {
   try {
     return readFileSync('/etc/os-release', 'utf8')
   } catch {
@@ -40,8 +40,8 @@ function osRelease() {
 }
 
 /** Which of the missing servers apt-get can bring here; the others keep their reason. */
-export function installable(missing) {
-  const release = osRelease()
+export function filterInstallable(missing) {
+  const release = readOsRelease()
   if (process.getuid?.() !== 0 || !/^ID(_LIKE)?=.*\b(debian|ubuntu)\b/m.test(release)) return []
   // Ubuntu has Chromium only as a snap, which does not run in most places tests run.
   return missing.filter(name => packages[name] && !(name === 'chromium' && /^ID=ubuntu/m.test(release)))
@@ -70,11 +70,11 @@ function withoutServiceStarts(work) {
 
 /** Installs what `installable` named. A failure is reported and leaves the server missing. */
 export function install(names) {
-  const wanted = names.flatMap(name => packages[name].split(' '))
-  console.error(`Installing with apt-get, for the tests: ${wanted.join(', ')}`)
+  const packageNames = names.flatMap(name => packages[name].split(' '))
+  console.error(`Installing with apt-get, for the tests: ${packageNames.join(', ')}`)
   const options = ['install', '--yes', '--no-install-recommends', '-o', 'Dpkg::Options::=--force-confdef']
   const startedAt = Date.now()
-  withoutServiceStarts(() => run(aptGet, ['update']) && run(aptGet, [...options, ...wanted]))
+  withoutServiceStarts(() => run(aptGet, ['update']) && run(aptGet, [...options, ...packageNames]))
   if (existsSync('/run/systemd/system')) {
     for (const name of names) if (services[name]) run('systemctl', ['disable', '--now', services[name]])
   }

@@ -3,10 +3,10 @@
 import { createServer } from 'node:net'
 
 /** Below the range that systems give to outgoing connections. */
-const FIRST = 20_000
-const LAST = 32_000
+const FIRST_PORT = 20_000
+const LAST_PORT = 32_000
 /** Whoever listens on the first port of a block has the others. The system frees it, however a process ends. */
-const BLOCK = 100
+const BLOCK_SIZE = 100
 
 function listen(port) {
   return new Promise(resolve => {
@@ -16,30 +16,30 @@ function listen(port) {
   })
 }
 
-async function takeBlock() {
-  const blocks = (LAST - FIRST) / BLOCK
-  const begin = Math.floor(Math.random() * blocks)
+async function reserveBlock() {
+  const blocks = (LAST_PORT - FIRST_PORT) / BLOCK_SIZE
+  const startIndex = Math.floor(Math.random() * blocks)
   for (let n = 0; n < blocks; n++) {
-    const first = FIRST + ((begin + n) % blocks) * BLOCK
+    const first = FIRST_PORT + ((startIndex + n) % blocks) * BLOCK_SIZE
     const guard = await listen(first)
     // Nobody is kept waiting by it.
     guard?.unref()
     if (guard) return first
   }
-  throw new Error(`all ports from ${FIRST} to ${LAST} are taken`)
+  throw new Error(`all ports from ${FIRST_PORT} to ${LAST_PORT} are taken`)
 }
 
-let next = 0
-let end = 0
-let last = Promise.resolve(0)
+let nextPort = 0
+let blockEnd = 0
+let queue = Promise.resolve(0)
 
-async function find() {
+async function findFreePort() {
   while (true) {
-    if (next === end) {
-      next = (await takeBlock()) + 1
-      end = next - 1 + BLOCK
+    if (nextPort === blockEnd) {
+      nextPort = (await reserveBlock()) + 1
+      blockEnd = nextPort - 1 + BLOCK_SIZE
     }
-    const port = next++
+    const port = nextPort++
     const server = await listen(port)
     if (!server) continue
     await new Promise(resolve => server.close(resolve))
@@ -49,6 +49,6 @@ async function find() {
 
 /** A port of 127.0.0.1 that nothing listens on, and that is given to nobody else while this process lives. */
 export function freePort() {
-  last = last.then(find)
-  return last
+  queue = queue.then(findFreePort)
+  return queue
 }

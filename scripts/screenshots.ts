@@ -24,15 +24,15 @@ Couve portuguesa @Mercado
 6 Pastéis de nata @Padaria
 2 Pão de Mafra @Padaria`.trim()
 
-const pictures: [string, BrowserContextOptions][] = [
+const DEVICES: [string, BrowserContextOptions][] = [
   ['desktop', { viewport: { width: 1100, height: 880 } }],
   ['phone', { viewport: { width: 390, height: 844 }, deviceScaleFactor: 2, isMobile: true, hasTouch: true }]
 ]
 
-async function untilReady(url: string, server: ChildProcess): Promise<void> {
+async function waitUntilReady(url: string, server: ChildProcess): Promise<void> {
   while (server.exitCode === null) {
-    const answer = await fetch(`${url}/health/ready`).catch(() => undefined)
-    if (answer?.ok) return
+    const response = await fetch(`${url}/health/ready`).catch(() => undefined)
+    if (response?.ok) return
     await new Promise(resolve => setTimeout(resolve, 50))
   }
   throw new Error('the server ended')
@@ -47,7 +47,7 @@ async function signUp(page: Page, name: string, email: string): Promise<void> {
   await page.locator('#quick').waitFor()
 }
 
-async function write(page: Page, text: string): Promise<void> {
+async function addEntries(page: Page, text: string): Promise<void> {
   await page.fill('[name=entry]', text)
   await page.click('#quick .send')
   const last = text
@@ -58,20 +58,20 @@ async function write(page: Page, text: string): Promise<void> {
 }
 
 /** Makes an invitation to the page's list, and returns its path. */
-async function invite(page: Page): Promise<string> {
+async function createInvitation(page: Page): Promise<string> {
   await page.goto('/carrinho/partilhar')
   await page.click('#f-invite')
   return new URL(await page.locator('textarea').inputValue()).pathname
 }
 
-const common = { locale: 'pt-PT', reducedMotion: 'reduce' } as const
+const commonOptions = { locale: 'pt-PT', reducedMotion: 'reduce' } as const
 
 /** The page for demonstrations, at work, while one of the two web servers is frozen for a moment. */
-async function takeClusterPictures(browser: Browser, baseURL: string, frozen: ChildProcess): Promise<void> {
+async function captureClusterPage(browser: Browser, baseURL: string, frozen: ChildProcess): Promise<void> {
   for (const colorScheme of ['light', 'dark'] as const) {
     const viewport = { width: 1280, height: 800 }
-    const window = await browser.newContext({ ...common, baseURL, colorScheme, viewport })
-    const page = await window.newPage()
+    const context = await browser.newContext({ ...commonOptions, baseURL, colorScheme, viewport })
+    const page = await context.newPage()
     await page.goto('/cluster')
     await page.locator('#write').click()
     await page.waitForTimeout(9_000)
@@ -81,21 +81,21 @@ async function takeClusterPictures(browser: Browser, baseURL: string, frozen: Ch
     await page.locator('#events .back .result').waitFor()
     await page.waitForTimeout(4_000)
     await page.screenshot({ path: join(docs, `cluster-${colorScheme}.png`), fullPage: true })
-    await window.close()
+    await context.close()
   }
 }
 
 /** Two phones side by side: what is done on one of them, and what the other one shows. */
-async function takeTogetherPictures(browser: Browser, baseURL: string): Promise<void> {
+async function captureTwoPhones(browser: Browser, baseURL: string): Promise<void> {
   const viewport = { width: 360, height: 740 }
   const open = async (name: string, email: string) => {
-    const phone = await browser.newContext({ ...common, baseURL, viewport, isMobile: true, hasTouch: true })
+    const phone = await browser.newContext({ ...commonOptions, baseURL, viewport, isMobile: true, hasTouch: true })
     const page = await phone.newPage()
     await signUp(page, name, email)
     return page
   }
   const [ines, rui] = [await open('Inês', 'ines@exemplo.pt'), await open('Rui', 'rui@exemplo.pt')]
-  const take = async (name: string) => {
+  const capture = async (name: string) => {
     const gap = 24
     const size = { width: 2 * viewport.width + gap, height: viewport.height }
     const screens = [await ines.screenshot(), await rui.screenshot()]
@@ -106,17 +106,17 @@ async function takeTogetherPictures(browser: Browser, baseURL: string): Promise<
   }
   mkdirSync(join(docs, 'together'), { recursive: true })
 
-  await write(ines, '2 Leite @Pingo Doce\nCafé @Pingo Doce\nArroz @Pingo Doce\n6 Pães @Padaria')
-  await rui.goto(await invite(ines))
-  await take('1-invitation')
+  await addEntries(ines, '2 Leite @Pingo Doce\nCafé @Pingo Doce\nArroz @Pingo Doce\n6 Pães @Padaria')
+  await rui.goto(await createInvitation(ines))
+  await capture('1-invitation')
 
   await rui.click('main form button')
   await rui.locator('#items').waitFor()
   await rui.reload()
   await ines.goto('/carrinho/')
-  await write(ines, 'Fraldas @Farmácia')
+  await addEntries(ines, 'Fraldas @Farmácia')
   await rui.locator('#items .i', { hasText: 'Fraldas' }).waitFor()
-  await take('2-seen')
+  await capture('2-seen')
 
   await rui.getByRole('checkbox', { name: 'Leite' }).check()
   await ines.locator('.done .i', { hasText: 'Leite' }).waitFor()
@@ -126,14 +126,14 @@ async function takeTogetherPictures(browser: Browser, baseURL: string): Promise<
     // The message is over the basket, and goes when it is tapped.
     await page.locator('toast-region p').tap()
   }
-  await take('3-basket')
+  await capture('3-basket')
   for (const page of [ines, rui]) await page.context().close()
 }
 
-async function takeOfflinePictures(browser: Browser, baseURL: string): Promise<void> {
+async function captureOfflineFlow(browser: Browser, baseURL: string): Promise<void> {
   const viewport = { width: 360, height: 740 }
   const phone = await browser.newContext({
-    ...common,
+    ...commonOptions,
     baseURL,
     viewport,
     deviceScaleFactor: 2,
@@ -141,10 +141,10 @@ async function takeOfflinePictures(browser: Browser, baseURL: string): Promise<v
     hasTouch: true
   })
   const page = await phone.newPage()
-  const take = (name: string) => page.screenshot({ path: join(docs, 'offline', `${name}.png`) })
+  const capture = (name: string) => page.screenshot({ path: join(docs, 'offline', `${name}.png`) })
   mkdirSync(join(docs, 'offline'), { recursive: true })
   await signUp(page, 'Inês', 'ines.sem@exemplo.pt')
-  await write(page, '2 Leite @Pingo Doce\nCafé @Pingo Doce\nArroz @Pingo Doce\n6 Pães @Padaria')
+  await addEntries(page, '2 Leite @Pingo Doce\nCafé @Pingo Doce\nArroz @Pingo Doce\n6 Pães @Padaria')
   // The worker keeps what the page needs.
   await page.waitForFunction("caches.match('/sem-ligacao').then(kept => kept !== undefined)")
   await page.reload()
@@ -158,37 +158,37 @@ async function takeOfflinePictures(browser: Browser, baseURL: string): Promise<v
   await page.locator('.unsent').waitFor()
   await page.locator('.done li').nth(1).waitFor()
   await page.locator('toast-region p').tap()
-  await take('1-waiting')
+  await capture('1-waiting')
 
   await phone.setOffline(false)
   await page.locator('outbox-state', { hasText: 'Guardadas' }).waitFor()
   await page.locator('.unsent').waitFor({ state: 'detached' })
-  await take('2-sent')
+  await capture('2-sent')
   await phone.close()
 }
 
 /** The README's pictures: Ana's list, on which two others have each ticked an item. */
-async function takeListPictures(browser: Browser, baseURL: string): Promise<void> {
-  const ana = await browser.newPage({ ...common, baseURL })
+async function captureListPage(browser: Browser, baseURL: string): Promise<void> {
+  const ana = await browser.newPage({ ...commonOptions, baseURL })
   await signUp(ana, 'Ana', 'ana@exemplo.pt')
-  await write(ana, entries)
+  await addEntries(ana, entries)
   await ana.goto('/carrinho/opcoes')
   await ana.fill('[name=name]', 'Família Sousa')
   await ana.click('form[action$="/nome"] button')
   await ana.locator('toast-region p').waitFor()
   for (const [name, item] of Object.entries({ Tiago: 'Pão de Mafra', Marta: 'Pastéis de nata' })) {
-    const page = await browser.newPage({ ...common, baseURL })
+    const page = await browser.newPage({ ...commonOptions, baseURL })
     await signUp(page, name, `${name}@exemplo.pt`)
-    await page.goto(await invite(ana))
+    await page.goto(await createInvitation(ana))
     await page.click('main form button')
     await page.getByRole('checkbox', { name: item }).check()
     await page.locator('.done .i', { hasText: item }).waitFor()
     await page.close()
   }
   const storageState = await ana.context().storageState()
-  for (const [name, options] of pictures) {
+  for (const [name, options] of DEVICES) {
     for (const colorScheme of ['light', 'dark'] as const) {
-      const page = await browser.newPage({ ...common, baseURL, ...options, colorScheme, storageState })
+      const page = await browser.newPage({ ...commonOptions, baseURL, ...options, colorScheme, storageState })
       await page.goto('/carrinho/')
       await page.screenshot({ path: join(docs, `list-${name}-${colorScheme}.png`) })
       await page.close()
@@ -196,19 +196,19 @@ async function takeListPictures(browser: Browser, baseURL: string): Promise<void
   }
 }
 
-async function takePictures(url: string, balancer: string, second: ChildProcess): Promise<void> {
+async function captureAll(url: string, balancer: string, second: ChildProcess): Promise<void> {
   const browser = await chromium.launch({
     executablePath: programs.env.CARRINHO_TEST_CHROMIUM,
     args: ['--no-sandbox', '--disable-background-networking']
   })
   try {
-    if (process.argv.includes('--together')) return await takeTogetherPictures(browser, url)
-    if (process.argv.includes('--offline')) return await takeOfflinePictures(browser, url)
-    await takeClusterPictures(browser, balancer, second)
+    if (process.argv.includes('--together')) return await captureTwoPhones(browser, url)
+    if (process.argv.includes('--offline')) return await captureOfflineFlow(browser, url)
+    await captureClusterPage(browser, balancer, second)
     if (process.argv.includes('--cluster')) return
-    await takeTogetherPictures(browser, url)
-    await takeOfflinePictures(browser, url)
-    await takeListPictures(browser, url)
+    await captureTwoPhones(browser, url)
+    await captureOfflineFlow(browser, url)
+    await captureListPage(browser, url)
   } finally {
     await browser.close()
   }
@@ -272,10 +272,10 @@ const second = startServer('web02', secondPort)
 const balancer = startBalancer(balancerPort, [port, secondPort])
 const url = (port: number) => `http://127.0.0.1:${port}`
 try {
-  await untilReady(url(port), server)
-  await untilReady(url(secondPort), second)
-  await untilReady(url(balancerPort), balancer)
-  await takePictures(url(port), url(balancerPort), second)
+  await waitUntilReady(url(port), server)
+  await waitUntilReady(url(secondPort), second)
+  await waitUntilReady(url(balancerPort), balancer)
+  await captureAll(url(port), url(balancerPort), second)
 } finally {
   for (const child of [balancer, server, second]) {
     child.kill('SIGCONT')

@@ -19,12 +19,12 @@ import {
 } from 'node:fs'
 import { freemem, tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
-import { install, installable } from './install.mjs'
+import { filterInstallable, install } from './install.mjs'
 import { freePort } from './ports.mjs'
 
-export const all = ['mariadb', 'postgres', 'haproxy', 'nginx', 'apache', 'caddy', 'chromium', 'tools']
+export const ALL_SERVERS = ['mariadb', 'postgres', 'haproxy', 'nginx', 'apache', 'caddy', 'chromium', 'tools']
 
-const variables = {
+const ENV_VARIABLES = {
   mariadb: 'CARRINHO_TEST_MARIADB',
   postgres: 'CARRINHO_TEST_POSTGRES',
   haproxy: 'CARRINHO_TEST_HAPROXY',
@@ -35,9 +35,9 @@ const variables = {
   tools: 'CARRINHO_TEST_TOOLS'
 }
 
-const images = { mariadb: 'mariadb:11.8', postgres: 'postgres:17', haproxy: 'haproxy:3.0' }
+const DOCKER_IMAGES = { mariadb: 'mariadb:11.8', postgres: 'postgres:17', haproxy: 'haproxy:3.0' }
 
-const startWithinMs = 60_000
+const START_TIMEOUT_MS = 60_000
 
 function isExecutable(path) {
   try {
@@ -68,7 +68,7 @@ function postgresFolders() {
 const macApps = ['Google Chrome', 'Chromium'].map(name => `/Applications/${name}.app/Contents/MacOS/${name}`)
 
 /** The programs of each server, or undefined where one of them is not on this machine. */
-const find = {
+const binaryFinders = {
   mariadb() {
     const server = findBinary(['mariadbd', 'mysqld'])
     const installer = findBinary(['mariadb-install-db', 'mysql_install_db'])
@@ -88,16 +88,16 @@ const find = {
     findBinary(['chromium-headless-shell']) ??
     findBinary(['chromium', 'chromium-browser', 'google-chrome-stable', 'google-chrome', 'chrome']) ??
     macApps.find(isExecutable),
-  tools: () => tools.every(name => findBinary([name], postgresFolders())) && tools.join(',')
+  tools: () => REQUIRED_TOOLS.every(name => findBinary([name], postgresFolders())) && REQUIRED_TOOLS.join(',')
 }
 
-const tools = [
+const REQUIRED_TOOLS = [
   ...['cc', 'openssl', 'prlimit', 'mariadb-dump', 'pg_dump', 'pg_restore'],
   ...['pgbouncer', 'systemd-analyze', 'busybox']
 ]
 
 /** User and group to run a server as, when we are root: database servers refuse to be root, or had better not be. */
-function unprivileged(name) {
+function getUnprivilegedUser(name) {
   if (process.getuid?.() !== 0) return {}
   for (const user of [name, 'nobody']) {
     const line = readFileSync('/etc/passwd', 'utf8')
@@ -114,8 +114,8 @@ const setpriv = process.platform === 'linux' && findBinary(['setpriv'])
 /** Starts a server that ends with us, however we end, and that the terminal's Ctrl-C does not reach before we do. */
 function spawnServer(command, args, { logFile, ...options }) {
   const log = openSync(logFile, 'a')
-  const [file, list] = setpriv ? [setpriv, ['--pdeathsig', 'TERM', command, ...args]] : [command, args]
-  const child = spawn(file, list, { ...options, detached: true, stdio: ['ignore', log, log] })
+  const [file, argv] = setpriv ? [setpriv, ['--pdeathsig', 'TERM', command, ...args]] : [command, args]
+  const child = spawn(file, argv, { ...options, detached: true, stdio: ['ignore', log, log] })
   child.ended = new Promise(resolve => {
     child.once('error', resolve)
     child.once('exit', resolve)
@@ -136,7 +136,7 @@ function tail(file) {
 }
 
 /** Runs a set-up program to its end, without blocking the other servers that start meanwhile. */
-function runOnce(command, args, options) {
+function runToCompletion(command, args, options) {
   return new Promise((resolve, reject) => {
     const child = spawn(command, args, { ...options, stdio: ['ignore', 'pipe', 'pipe'] })
     let output = ''
@@ -147,8 +147,8 @@ function runOnce(command, args, options) {
   })
 }
 
-async function answers(connect, isDead) {
-  const deadline = Date.now() + startWithinMs
+async function waitUntilConnectable(connect, isDead) {
+  const deadline = Date.now() + START_TIMEOUT_MS
   while (true) {
     try {
       await connect()
@@ -161,13 +161,13 @@ async function answers(connect, isDead) {
   }
 }
 
-async function askMariadb(port, password) {
+async function pingMariadb(port, password) {
   const { createConnection } = await import('mysql2/promise')
   const connection = await createConnection({ host: '127.0.0.1', port, user: 'root', password, connectTimeout: 2000 })
   await connection.end()
 }
 
-async function askPostgres(port, password) {
+async function pingPostgres(port, password) {
   const { default: pg } = await import('pg')
   const url = `postgres://postgres:${password}@127.0.0.1:${port}/postgres`
   const client = new pg.Client({ connectionString: url, connectionTimeoutMillis: 2000 })
@@ -177,12 +177,12 @@ async function askPostgres(port, password) {
 }
 
 async function startMariadb(folder, { server, installer }, password, options = []) {
-  const owner = unprivileged('mysql')
+  const owner = getUnprivilegedUser('mysql')
   if (owner.uid) chownSync(folder, owner.uid, owner.gid)
   const data = join(folder, 'data')
   const logFile = join(folder, 'log')
   const init = join(folder, 'init.sql')
-  await runOnce(
+  await runToCompletion(
     installer,
     ['--no-defaults', `--datadir=${data}`, '--auth-root-authentication-method=normal', '--skip-test-db', ...options],
     { ...owner, cwd: folder }
@@ -226,7 +226,7 @@ async function startMariadb(folder, { server, installer }, password, options = [
   )
   const stop = () => stopChild(child, 'SIGTERM')
   const isDead = () => child.exitCode !== null || child.signalCode !== null
-  await answers(() => askMariadb(port, password), isDead).catch(async error => {
+  await waitUntilConnectable(() => pingMariadb(port, password), isDead).catch(async error => {
     await stop()
     throw new Error(`${error.message}\n${tail(logFile)}`)
   })
@@ -234,14 +234,14 @@ async function startMariadb(folder, { server, installer }, password, options = [
 }
 
 async function startPostgres(folder, { initdb, server }, password, options = []) {
-  const owner = unprivileged('postgres')
+  const owner = getUnprivilegedUser('postgres')
   const data = join(folder, 'data')
   const logFile = join(folder, 'log')
   const passwordFile = join(folder, 'password')
   writeFileSync(passwordFile, password)
   if (owner.uid) for (const path of [folder, passwordFile]) chownSync(path, owner.uid, owner.gid)
   const initOptions = ['--no-sync', '--username=postgres', '--auth=scram-sha-256', `--pwfile=${passwordFile}`]
-  await runOnce(initdb, [...initOptions, '--encoding=UTF8', '--locale=C', `--pgdata=${data}`], {
+  await runToCompletion(initdb, [...initOptions, '--encoding=UTF8', '--locale=C', `--pgdata=${data}`], {
     ...owner,
     cwd: folder
   })
@@ -252,31 +252,34 @@ async function startPostgres(folder, { initdb, server }, password, options = [])
   // SIGINT: end the sessions and stop, without waiting for clients to leave.
   const stop = () => stopChild(child, 'SIGINT')
   const isDead = () => child.exitCode !== null || child.signalCode !== null
-  await answers(() => askPostgres(port, password), isDead).catch(async error => {
+  await waitUntilConnectable(() => pingPostgres(port, password), isDead).catch(async error => {
     await stop()
     throw new Error(`${error.message}\n${tail(logFile)}`)
   })
   return { url: `postgres://postgres:${password}@127.0.0.1:${port}/postgres`, stop }
 }
 
-let dockerAnswer
+let isDockerAvailable
 
 function hasDocker() {
-  dockerAnswer ??= spawnSync('docker', ['version', '--format', '{{.Server.Version}}'], { timeout: 10_000 }).status === 0
-  return dockerAnswer
+  isDockerAvailable ??=
+    spawnSync('docker', ['version', '--format', '{{.Server.Version}}'], { timeout: 10_000 }).status === 0
+  return isDockerAvailable
 }
 
 async function startContainer({ image, containerPort, env, args, ask }) {
   const options = Object.entries(env).flatMap(([key, value]) => ['--env', `${key}=${value}`])
   const publish = ['--publish', `127.0.0.1::${containerPort}`]
-  const id = (await runOnce('docker', ['run', '--detach', '--rm', ...publish, ...options, image, ...args])).trim()
+  const id = (
+    await runToCompletion('docker', ['run', '--detach', '--rm', ...publish, ...options, image, ...args])
+  ).trim()
   const name = id.split('\n').at(-1)
-  const stop = () => runOnce('docker', ['rm', '--force', '--volumes', name]).catch(() => {})
+  const stop = () => runToCompletion('docker', ['rm', '--force', '--volumes', name]).catch(() => {})
   try {
-    const published = await runOnce('docker', ['port', name, String(containerPort)])
+    const published = await runToCompletion('docker', ['port', name, String(containerPort)])
     const port = Number(/:(\d+)\s*$/m.exec(published)?.[1])
     const isDead = () => spawnSync('docker', ['inspect', name]).status !== 0
-    await answers(() => ask(port), isDead)
+    await waitUntilConnectable(() => ask(port), isDead)
     return { port, stop }
   } catch (error) {
     await stop()
@@ -288,104 +291,108 @@ async function startContainer({ image, containerPort, env, args, ask }) {
 const startInDocker = {
   async mariadb(_folder, password) {
     const { port, stop } = await startContainer({
-      image: images.mariadb,
+      image: DOCKER_IMAGES.mariadb,
       containerPort: 3306,
       env: { MARIADB_ROOT_PASSWORD: password, MARIADB_ROOT_HOST: '%' },
       args: ['--innodb-flush-log-at-trx-commit=1', '--skip-name-resolve', '--max-connections=400'],
-      ask: hostPort => askMariadb(hostPort, password)
+      ask: hostPort => pingMariadb(hostPort, password)
     })
     return { url: `mysql://root:${password}@127.0.0.1:${port}`, stop }
   },
   async postgres(_folder, password) {
     const { port, stop } = await startContainer({
-      image: images.postgres,
+      image: DOCKER_IMAGES.postgres,
       containerPort: 5432,
       env: { POSTGRES_PASSWORD: password },
       args: ['-c', 'max_connections=200'],
-      ask: hostPort => askPostgres(hostPort, password)
+      ask: hostPort => pingPostgres(hostPort, password)
     })
     return { url: `postgres://postgres:${password}@127.0.0.1:${port}/postgres`, stop }
   },
   /** A program that behaves like `haproxy` and runs it in a container on the host's own network. */
   async haproxy(folder) {
     if (process.platform !== 'linux') throw new Error('its container needs the network of a Linux host')
-    await runOnce('docker', ['pull', '--quiet', images.haproxy])
+    await runToCompletion('docker', ['pull', '--quiet', DOCKER_IMAGES.haproxy])
     const wrapper = join(folder, 'haproxy')
     const user = `${process.getuid()}:${process.getgid()}`
     const mount = `${tmpdir()}:${tmpdir()}:ro`
-    const command = `docker run --rm --network host --user ${user} --volume '${mount}' ${images.haproxy} haproxy`
+    const command = `docker run --rm --network host --user ${user} --volume '${mount}' ${DOCKER_IMAGES.haproxy} haproxy`
     writeFileSync(wrapper, `#!/bin/sh\nexec ${command} "$@"\n`, { mode: 0o755 })
     return { url: wrapper, stop: async () => {} }
   }
 }
 
 /** What tests start themselves, each with settings of its own: they are told where it is. */
-const startedByTests = async (_folder, path) => ({ url: path, stop: async () => {} })
+const providePathOnly = async (_folder, path) => ({ url: path, stop: async () => {} })
 
-const startHere = {
+const startNatively = {
   mariadb: startMariadb,
   postgres: startPostgres,
-  haproxy: startedByTests,
-  nginx: startedByTests,
-  apache: startedByTests,
-  caddy: startedByTests,
-  chromium: startedByTests,
-  tools: startedByTests
+  haproxy: providePathOnly,
+  nginx: providePathOnly,
+  apache: providePathOnly,
+  caddy: providePathOnly,
+  chromium: providePathOnly,
+  tools: providePathOnly
 }
 
 /**
  * One more server, of a test's own, with its data in `folder`; undefined where its programs are not on this machine.
  * `options` are further ones of the server's command line.
  */
-export async function startOwn(name, folder, { options = [], password = randomBytes(12).toString('hex') } = {}) {
-  const programs = find[name]()
-  return programs && startHere[name](folder, programs, password, options)
+export async function startDedicatedServer(
+  name,
+  folder,
+  { options = [], password = randomBytes(12).toString('hex') } = {}
+) {
+  const binaries = binaryFinders[name]()
+  return binaries && startNatively[name](folder, binaries, password, options)
 }
 
-async function startOne(name, base, mayFetch) {
+async function startServer(name, base, mayDownload) {
   const folder = join(base, name)
   mkdirSync(folder)
   const password = randomBytes(12).toString('hex')
-  const programs = find[name]()
-  if (programs) return startHere[name](folder, programs, password)
-  if (!mayFetch) throw new Error('not on this machine')
+  const binaries = binaryFinders[name]()
+  if (binaries) return startNatively[name](folder, binaries, password)
+  if (!mayDownload) throw new Error('not on this machine')
   if (startInDocker[name] && hasDocker()) return startInDocker[name](folder, password)
   throw new Error(startInDocker[name] ? 'not installed, and no Docker answers' : 'not installed')
 }
 
 /** What the data of a whole run of the tests need, with room to spare. */
-const IN_MEMORY_BYTES = 4 * 1024 ** 3
+const MIN_MEMORY_BYTES = 4 * 1024 ** 3
 
-const MEMORY = '/dev/shm'
+const SHARED_MEMORY_DIR = '/dev/shm'
 
 /** A folder in memory, where this system has room for it; undefined elsewhere. */
-function folderInMemory() {
-  if (process.platform !== 'linux' || !existsSync(MEMORY)) return undefined
+function createMemoryFolder() {
+  if (process.platform !== 'linux' || !existsSync(SHARED_MEMORY_DIR)) return undefined
   // Whoever was killed could not clear up, and memory is dear.
-  for (const name of readdirSync(MEMORY)) {
+  for (const name of readdirSync(SHARED_MEMORY_DIR)) {
     const [, pid] = /^carrinho-test-(\d+)-/.exec(name) ?? []
-    if (pid && !existsSync(`/proc/${pid}`)) rmSync(join(MEMORY, name), { recursive: true, force: true })
+    if (pid && !existsSync(`/proc/${pid}`)) rmSync(join(SHARED_MEMORY_DIR, name), { recursive: true, force: true })
   }
-  const { bavail, bsize } = statfsSync(MEMORY)
-  if (Math.min(bavail * bsize, freemem()) < IN_MEMORY_BYTES) return undefined
-  return openFolder(join(MEMORY, `carrinho-test-${process.pid}-`))
+  const { bavail, bsize } = statfsSync(SHARED_MEMORY_DIR)
+  if (Math.min(bavail * bsize, freemem()) < MIN_MEMORY_BYTES) return undefined
+  return createReadableFolder(join(SHARED_MEMORY_DIR, `carrinho-test-${process.pid}-`))
 }
 
 /** The servers run as other users, and each must be able to reach its own folder. */
-function openFolder(prefix) {
+function createReadableFolder(prefix) {
   const folder = mkdtempSync(prefix)
   chmodSync(folder, 0o755)
   return folder
 }
 
-const given = name => process.env[variables[name]]
+const getConfiguredServer = name => process.env[ENV_VARIABLES[name]]
 
 /**
  * Installs the wanted servers that this machine lacks, where apt-get can.
  * @param {string[]} wanted
  */
 export function installMissing(wanted) {
-  const names = installable(wanted.filter(name => !given(name) && !find[name]()))
+  const names = filterInstallable(wanted.filter(name => !getConfiguredServer(name) && !binaryFinders[name]()))
   if (names.length > 0) install(names)
 }
 
@@ -396,24 +403,24 @@ export function installMissing(wanted) {
  * `memory` is the folder for that, where there is one. `missing` tells what could not be had, and why. `stop` ends every server
  * and removes its files.
  */
-export async function startServers({ wanted = all, inMemory = false, installs = true } = {}) {
+export async function startServers({ wanted = ALL_SERVERS, inMemory = false, installs = true } = {}) {
   const env = {}
   const started = []
   const missing = []
-  const base = openFolder(join(tmpdir(), 'carrinho-test-'))
-  const memory = inMemory ? folderInMemory() : undefined
+  const base = createReadableFolder(join(tmpdir(), 'carrinho-test-'))
+  const memory = inMemory ? createMemoryFolder() : undefined
   if (installs) installMissing(wanted)
   await Promise.all(
     wanted.map(async name => {
-      if (given(name)) {
-        env[variables[name]] = given(name)
+      if (getConfiguredServer(name)) {
+        env[ENV_VARIABLES[name]] = getConfiguredServer(name)
         return
       }
       try {
         const isDatabase = name === 'mariadb' || name === 'postgres'
-        const server = await startOne(name, (isDatabase && memory) || base, installs)
+        const server = await startServer(name, (isDatabase && memory) || base, installs)
         started.push(server)
-        env[variables[name]] = server.url
+        env[ENV_VARIABLES[name]] = server.url
       } catch (error) {
         missing.push({ name, reason: error.message })
       }

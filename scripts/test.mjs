@@ -13,26 +13,26 @@ import { mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:
 import { availableParallelism, constants, tmpdir } from 'node:os'
 import { dirname, join, relative } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
-import { all, installMissing, startServers } from './servers.mjs'
+import { ALL_SERVERS, installMissing, startServers } from './servers.mjs'
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)))
-const given = process.argv.slice(2)
-const isAll = given.includes('--all')
-const isFast = given.includes('--fast')
-const options = given.filter(arg => arg.startsWith('-') && !['--all', '--fast'].includes(arg))
-const paths = given.filter(arg => !arg.startsWith('-'))
+const cliArgs = process.argv.slice(2)
+const isAll = cliArgs.includes('--all')
+const isFast = cliArgs.includes('--fast')
+const options = cliArgs.filter(arg => arg.startsWith('-') && !['--all', '--fast'].includes(arg))
+const paths = cliArgs.filter(arg => !arg.startsWith('-'))
 const isOnlyServers = options.includes('--servers')
 /** What is asked for by its name runs whole, as everything does with --all. */
 const isQuick = isFast || !(isAll || isOnlyServers || paths.length > 0)
 /** Folders that only `test:all` runs; what takes long goes into one of them. */
-const SLOW = ['test/browser', 'test/cluster', 'test/limits', 'test/release']
+const SLOW_FOLDERS = ['test/browser', 'test/cluster', 'test/limits', 'test/release']
 /** But this, so that the pages are seen in a browser each time. */
-const FIRST_PAGES = 'test/browser/first-visit.test.ts'
+const BROWSER_SMOKE_TEST = 'test/browser/first-visit.test.ts'
 const QUICK_SERVERS = ['mariadb', 'postgres', 'haproxy', 'chromium']
 const mustHaveAll = isAll && Boolean(process.env.CI)
 
 /** What runs for a second or two is done before faster code of it would be. */
-const UNHURRIED = ['--no-opt']
+const QUICK_NODE_FLAGS = ['--no-opt']
 
 /** The file from which .ci/stages.sh takes the failures for its summary. */
 const failuresFile = process.env.CARRINHO_CI_FAILURES
@@ -43,27 +43,27 @@ const REPORTERS = [
   ...(failuresFile ? [[join(root, 'scripts/failure-reporter.mjs'), failuresFile]] : [])
 ].flatMap(([reporter, destination]) => [`--test-reporter=${reporter}`, `--test-reporter-destination=${destination}`])
 
-function testFiles(path) {
+function findTestFiles(path) {
   if (!statSync(path).isDirectory()) return [path]
   return readdirSync(path)
     .sort()
     .flatMap(name => {
       const full = join(path, name)
-      if (statSync(full).isDirectory()) return testFiles(full)
+      if (statSync(full).isDirectory()) return findTestFiles(full)
       return name.endsWith('.test.ts') ? [full] : []
     })
 }
 
 /** Of one folder, which need the same modules: to load them takes a process longer than the tests of most files. */
-const FILES_OF_PROCESS = 8
+const FILES_PER_PROCESS = 8
 
 /** Files that import the given ones, some of a folder each, in a new folder. */
-function grouped(files) {
+function groupTestFiles(files) {
   const folder = mkdtempSync(join(tmpdir(), 'carrinho-tests-'))
   const groups = []
   for (const file of files) {
     const last = groups.at(-1)
-    if (last && last.length < FILES_OF_PROCESS && dirname(last[0]) === dirname(file)) last.push(file)
+    if (last && last.length < FILES_PER_PROCESS && dirname(last[0]) === dirname(file)) last.push(file)
     else groups.push([file])
   }
   const paths = groups.map((group, n) => {
@@ -75,7 +75,7 @@ function grouped(files) {
 }
 
 /** Within this a second signal is the first one again: npm hands on what the terminal has already sent to everyone. */
-const SAME_SIGNAL_MS = 1000
+const DUPLICATE_SIGNAL_MS = 1000
 
 let interrupted
 let interruptedAt = 0
@@ -84,7 +84,7 @@ for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) {
   process.on(signal, () => {
     if (interrupted) {
       // The second one does not wait for anything.
-      if (performance.now() - interruptedAt > SAME_SIGNAL_MS) process.exit(128 + constants.signals[signal])
+      if (performance.now() - interruptedAt > DUPLICATE_SIGNAL_MS) process.exit(128 + constants.signals[signal])
       return
     }
     interrupted = signal
@@ -98,8 +98,8 @@ function runTests(files, env) {
     const reporter = options.some(option => option.startsWith('--test-reporter')) ? [] : REPORTERS
     // The tests wait a lot, for servers that start and stop, so more files than cores keep the cores busy.
     const concurrency = `--test-concurrency=${availableParallelism() + 1}`
-    const own = [...(isQuick ? UNHURRIED : []), '--import', './scripts/typescript.mjs']
-    const args = [...own, '--test', concurrency, ...reporter, ...options, ...files]
+    const nodeArgs = [...(isQuick ? QUICK_NODE_FLAGS : []), '--import', './scripts/typescript.mjs']
+    const args = [...nodeArgs, '--test', concurrency, ...reporter, ...options, ...files]
     const child = spawn(process.execPath, args, {
       cwd: root,
       env: { ...process.env, ...env, ...(isQuick ? { CARRINHO_TEST_FAST: '1' } : {}) },
@@ -125,7 +125,7 @@ function reportMissing(missing) {
 
 async function main() {
   if (options.includes('--install')) {
-    installMissing(all)
+    installMissing(ALL_SERVERS)
     return 0
   }
   if (!isOnlyServers) {
@@ -133,7 +133,7 @@ async function main() {
     if (built.status !== 0) return built.status ?? 1
   }
   const startedAt = Date.now()
-  const wanted = isFast ? [] : isQuick ? QUICK_SERVERS : all
+  const wanted = isFast ? [] : isQuick ? QUICK_SERVERS : ALL_SERVERS
   const { env, missing, memory, stop } = await startServers({ wanted, inMemory: true, installs: isAll })
   try {
     console.error(`The servers are up after ${((Date.now() - startedAt) / 1000).toFixed(1)} s`)
@@ -151,11 +151,13 @@ async function main() {
     // What the embedded database writes: none of the quick tests takes the power away, or fills a disk.
     if (isQuick && memory) env.TMPDIR = memory
     const files = (paths.length > 0 ? paths : [join(root, 'test')])
-      .flatMap(path => testFiles(path))
+      .flatMap(path => findTestFiles(path))
       .map(path => relative(root, path))
-      .filter(path => !isQuick || path === FIRST_PAGES || !SLOW.some(folder => path.startsWith(`${folder}/`)))
-    const { paths: run, remove } = isQuick ? grouped(files) : { paths: files, remove() {} }
-    const code = await runTests(run, env).finally(remove)
+      .filter(
+        path => !isQuick || path === BROWSER_SMOKE_TEST || !SLOW_FOLDERS.some(folder => path.startsWith(`${folder}/`))
+      )
+    const { paths: filesToRun, remove } = isQuick ? groupTestFiles(files) : { paths: files, remove() {} }
+    const code = await runTests(filesToRun, env).finally(remove)
     reportMissing(missing)
     return code
   } finally {

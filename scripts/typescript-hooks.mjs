@@ -11,34 +11,38 @@ const cache = new URL('../node_modules/.cache/carrinho-typescript/', import.meta
 mkdirSync(cache, { recursive: true })
 
 /** Packages of hundreds of files each, which every file of tests would read one by one: this makes a few of them. */
-const MERGED = [
+const PREBUNDLED_PACKAGES = [
   'typebox',
   'drizzle-orm',
-  ...['mysql', 'pg', 'sqlite'].flatMap(it => [`drizzle-orm/${it}-core`, `drizzle-orm/${it}-proxy`])
+  ...['mysql', 'pg', 'sqlite'].flatMap(dialect => [`drizzle-orm/${dialect}-core`, `drizzle-orm/${dialect}-proxy`])
 ]
-let merged
+let bundleFolder
 
 export async function resolve(specifier, context, nextResolve) {
-  if (!MERGED.includes(specifier) || context.parentURL?.includes('/node_modules/'))
+  if (!PREBUNDLED_PACKAGES.includes(specifier) || context.parentURL?.includes('/node_modules/'))
     return nextResolve(specifier, context)
-  merged ??= mergedPackages()
-  return { url: new URL(`${MERGED.indexOf(specifier)}.js`, await merged).href, format: 'module', shortCircuit: true }
+  bundleFolder ??= prebundlePackages()
+  return {
+    url: new URL(`${PREBUNDLED_PACKAGES.indexOf(specifier)}.js`, await bundleFolder).href,
+    format: 'module',
+    shortCircuit: true
+  }
 }
 
 /** The folder that they are in, of the versions that are installed. */
-async function mergedPackages() {
+async function prebundlePackages() {
   const versions = ['typebox', 'drizzle-orm'].map(name => {
     const file = new URL(`../node_modules/${name}/package.json`, import.meta.url)
     return JSON.parse(readFileSync(file, 'utf8')).version
   })
-  const folder = new URL(`packages-${hashOf(JSON.stringify([MERGED, versions]))}/`, cache)
+  const folder = new URL(`packages-${sha256(JSON.stringify([PREBUNDLED_PACKAGES, versions]))}/`, cache)
   if (existsSync(folder)) return folder
   const { build } = await import('esbuild')
-  const part = new URL(`${folder.href.slice(0, -1)}.${process.pid}/`)
+  const temporary = new URL(`${folder.href.slice(0, -1)}.${process.pid}/`)
   await build({
     absWorkingDir: fileURLToPath(new URL('..', import.meta.url)),
-    entryPoints: MERGED.map((name, n) => ({ in: name, out: String(n) })),
-    outdir: fileURLToPath(part),
+    entryPoints: PREBUNDLED_PACKAGES.map((name, n) => ({ in: name, out: String(n) })),
+    outdir: fileURLToPath(temporary),
     bundle: true,
     splitting: true,
     format: 'esm',
@@ -49,33 +53,33 @@ async function mergedPackages() {
     logLevel: 'warning'
   })
   try {
-    renameSync(part, folder)
+    renameSync(temporary, folder)
   } catch {
     // Another process was first.
-    rmSync(part, { recursive: true, force: true })
+    rmSync(temporary, { recursive: true, force: true })
   }
   return folder
 }
 
-const hashOf = text => createHash('sha256').update(text).digest('hex')
+const sha256 = text => createHash('sha256').update(text).digest('hex')
 
 export async function load(url, context, nextLoad) {
   if (!/^file:.*\.ts$/.test(url)) return nextLoad(url, context)
-  return { format: 'module', source: withoutTypes(fileURLToPath(url)), shortCircuit: true }
+  return { format: 'module', source: stripTypes(fileURLToPath(url)), shortCircuit: true }
 }
 
-function withoutTypes(path) {
+function stripTypes(path) {
   const source = readFileSync(path, 'utf8')
-  const kept = new URL(`${hashOf(source)}.js`, cache)
+  const cacheFile = new URL(`${sha256(source)}.js`, cache)
   try {
-    return readFileSync(kept, 'utf8')
+    return readFileSync(cacheFile, 'utf8')
   } catch {
     // Loaded only when there is something to do: it is 3 MB.
     const { code } = require('@swc/wasm-typescript').transformSync(source, { mode: 'strip-only', filename: path })
     // Others write it, too, and read it.
-    const part = new URL(`${kept.href}.${process.pid}`)
-    writeFileSync(part, code)
-    renameSync(part, kept)
+    const temporary = new URL(`${cacheFile.href}.${process.pid}`)
+    writeFileSync(temporary, code)
+    renameSync(temporary, cacheFile)
     return code
   }
 }

@@ -4,15 +4,15 @@ import type { FastifyBaseLogger, FastifyInstance } from 'fastify'
 import pino, { type DestinationStream } from 'pino'
 import { buildApp } from './app.ts'
 import { startDatabaseMonitor } from './cluster/database-monitor.ts'
-import { startPeers } from './cluster/peers.ts'
-import { Lifecycle } from './cluster/server-state.ts'
+import { startPeerRegistry } from './cluster/peers.ts'
+import { ServerState } from './cluster/server-state.ts'
 import type { Config } from './config/config.ts'
-import { embeddedSecret } from './config/session-secret.ts'
-import { openFiles } from './files/files.ts'
-import { logBackgroundFailure } from './http/logging/background-log.ts'
-import { logStore } from './http/logging/database-log.ts'
+import { loadOrCreateSessionSecret } from './config/session-secret.ts'
+import { openFileStore } from './files/files.ts'
+import { createBackgroundFailureLogger } from './http/logging/background-log.ts'
+import { withStoreLogging } from './http/logging/database-log.ts'
 import { createMetrics } from './http/logging/metrics.ts'
-import { watchFolder } from './lists/pictures/folder-watch.ts'
+import { watchPictureFolder } from './lists/pictures/folder-watch.ts'
 import { openStore, type Store } from './open-store.ts'
 import { startPruning } from './pruning.ts'
 import { ConfigError } from './shared/errors.ts'
@@ -20,16 +20,16 @@ import type { StoreEvents } from './store/events.ts'
 import { migrate } from './store/migrations/migrate.ts'
 
 /** Requests in flight get this long after the listener closed. Then the process ends whatever they do. */
-const FINISH_MS = 30_000
-const POOL_CLOSE_MS = 2000
+const SHUTDOWN_TIMEOUT_MS = 30_000
+const POOL_CLOSE_TIMEOUT_MS = 2000
 /** A second signal within this time is ignored: a terminal and systemd signal every process of a service, and npm forwards its own. */
-const SAME_SIGNAL_MS = 1000
+const DUPLICATE_SIGNAL_MS = 1000
 /** While the log cannot be written, this many bytes are buffered. Further lines are dropped. */
-const MAX_UNWRITTEN_LOG = 1 << 20
+const MAX_LOG_BUFFER_BYTES = 1 << 20
 
-interface Site {
+interface WebServer {
   app: FastifyInstance
-  lifecycle: Lifecycle
+  serverState: ServerState
   /** Closes the listener, finishes what is in flight, closes the pool. */
   close(): Promise<void>
 }
@@ -38,54 +38,54 @@ interface Site {
  * All of a web server but its process: it does not listen yet, and heeds no signal.
  * @throws ConfigError when it cannot start with this configuration
  */
-export async function openSite(config: Config, logStream: DestinationStream): Promise<Site> {
-  const embedded = config.database.engine === 'sqlite'
-  if (embedded && config.sessionSecrets.length === 0) {
-    config = { ...config, sessionSecrets: [openSecret(config.dataDir)] }
+export async function createWebServer(config: Config, logStream: DestinationStream): Promise<WebServer> {
+  const isEmbedded = config.database.engine === 'sqlite'
+  if (isEmbedded && config.sessionSecrets.length === 0) {
+    config = { ...config, sessionSecrets: [loadSessionSecret(config.dataDir)] }
   }
-  const lifecycle = new Lifecycle(config.serverName, config.readyGraceMs)
+  const serverState = new ServerState(config.serverName, config.readyGraceMs)
   const metrics = createMetrics(config.serverName)
   let log: FastifyBaseLogger | undefined
-  const logged = logStore(metrics.events, () => log)
+  const loggingEvents = withStoreLogging(metrics.events, () => log)
   const events: StoreEvents = {
-    ...logged,
+    ...loggingEvents,
     storageFull(cause, origin) {
-      logged.storageFull(cause, origin)
-      lifecycle.storageFull(cause)
+      loggingEvents.storageFull(cause, origin)
+      serverState.markStorageFull(cause)
     },
     readOnly(cause, origin) {
-      logged.readOnly(cause, origin)
-      if (lifecycle.readOnly(cause)) log?.error({ cause }, 'the database takes no writes, only reading works')
+      loggingEvents.readOnly(cause, origin)
+      if (serverState.markReadOnly(cause)) log?.error({ cause }, 'the database takes no writes, only reading works')
     }
   }
   const store = await openStore(config, events)
-  if (embedded) await migrate(store.dialect)
-  const files = openFiles(config.files, {
-    changed(problem, code) {
+  if (isEmbedded) await migrate(store.dialect)
+  const files = openFileStore(config.files, {
+    onStatusChange(problem, code) {
       if (problem === undefined) log?.info('the folder of pictures answers again')
       else log?.error({ problem, code }, 'no pictures: the list goes on without')
     },
-    damaged: file => log?.error({ file }, 'a picture is not what its name says: it is not shown')
+    onCorruptFile: file => log?.error({ file }, 'a picture is not what its name says: it is not shown')
   })
   const app = await buildApp({
     config,
-    lifecycle,
+    serverState,
     store,
     files,
     metrics,
     logger: {
       level: config.logLevel,
-      serializers: { err: describeError },
+      serializers: { err: serializeError },
       base: { server: config.serverName },
       stream: logStream
     }
   })
   log = app.log
   if (!config.files) app.log.info('no FILES_DIR: the site goes without pictures')
-  const folderWatch = await watchFolder({
+  const folderWatch = await watchPictureFolder({
     store,
     files,
-    lifecycle,
+    serverState,
     report(result) {
       if ('error' in result) log?.warn({ err: result.error }, 'the folder of pictures could not be looked at')
       else if (result.unseen.length > 0) log?.error(result, 'not the folder of pictures that other servers have')
@@ -93,13 +93,14 @@ export async function openSite(config: Config, logStream: DestinationStream): Pr
     }
   })
 
-  const peers = startPeers(store, lifecycle, logBackgroundFailure(app, 'no heartbeat'))
+  const peers = startPeerRegistry(store, serverState, createBackgroundFailureLogger(app, 'no heartbeat'))
   const stopMonitor = startDatabaseMonitor(
     store,
-    lifecycle,
+    serverState,
     peers,
-    ({ reachable, failure, reason, elsewhere, problem, isWritable }) => {
-      if (elsewhere !== undefined) app.log.error({ elsewhere }, 'no database here, another server has one')
+    ({ reachable, failure, reason, peerWithDatabase, problem, isWritable }) => {
+      if (peerWithDatabase !== undefined)
+        app.log.error({ elsewhere: peerWithDatabase }, 'no database here, another server has one')
       else if (problem !== undefined) app.log.error({ problem }, 'this release cannot serve on the schema')
       else if (isWritable) app.log.info('the database takes writes again')
       else if (reachable) app.log.info({ engine: store.dialect.engine }, 'the database answers')
@@ -112,7 +113,7 @@ export async function openSite(config: Config, logStream: DestinationStream): Pr
     metrics.pruned.inc(pruned)
   })
 
-  const stopMailing = await startMail(config, { store, lifecycle, log: app.log })
+  const stopMailing = await startMail(config, { store, serverState, log: app.log })
 
   const close = async () => {
     stopMonitor()
@@ -122,9 +123,9 @@ export async function openSite(config: Config, logStream: DestinationStream): Pr
     await peers.stop()
     await folderWatch?.stop()
     files.close()
-    await store.dialect.close(POOL_CLOSE_MS)
+    await store.dialect.close(POOL_CLOSE_TIMEOUT_MS)
   }
-  return { app, lifecycle, close }
+  return { app, serverState, close }
 }
 
 /**
@@ -132,21 +133,21 @@ export async function openSite(config: Config, logStream: DestinationStream): Pr
  * listener, finishes what is in flight, closes the pool, exits 0. Another signal later than a second ends it at once.
  * @throws ConfigError when it cannot start with this configuration
  */
-export async function serve(config: Config): Promise<void> {
+export async function runWebServer(config: Config): Promise<void> {
   // Synchronous, because asynchronous writes would compete with password hashes for the thread pool.
-  const stream = pino.destination({ dest: 1, sync: true, maxLength: MAX_UNWRITTEN_LOG })
+  const stream = pino.destination({ dest: 1, sync: true, maxLength: MAX_LOG_BUFFER_BYTES })
   // Keeps serving when the log cannot be written, as on a closed terminal or a full disk.
   stream.on('error', () => {})
-  const { app, lifecycle, close } = await openSite(config, stream)
+  const { app, serverState, close } = await createWebServer(config, stream)
 
-  const leave = async () => {
-    lifecycle.draining()
+  const shutDown = async () => {
+    serverState.markDraining()
     app.log.info({ drainMs: config.drainMs }, 'draining')
     await new Promise(resolve => setTimeout(resolve, config.drainMs))
     setTimeout(() => {
       app.log.error('requests were still in flight, leaving anyway')
       process.exit(1)
-    }, FINISH_MS).unref()
+    }, SHUTDOWN_TIMEOUT_MS).unref()
     await close()
     app.log.info('left in order')
     process.exit(0)
@@ -154,12 +155,12 @@ export async function serve(config: Config): Promise<void> {
   let firstSignalAt = Number.NEGATIVE_INFINITY
   for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP'] as const) {
     process.on(signal, () => {
-      if (lifecycle.isDraining) {
-        if (performance.now() - firstSignalAt > SAME_SIGNAL_MS) process.exit(1)
+      if (serverState.isDraining) {
+        if (performance.now() - firstSignalAt > DUPLICATE_SIGNAL_MS) process.exit(1)
         return
       }
       firstSignalAt = performance.now()
-      leave().catch(error => {
+      shutDown().catch(error => {
         app.log.fatal({ err: error }, 'could not leave in order')
         process.exit(1)
       })
@@ -169,23 +170,23 @@ export async function serve(config: Config): Promise<void> {
   try {
     await app.listen({ host: config.host, port: config.port })
   } catch (error) {
-    throw listenMistake(error, config)
+    throw toListenError(error, config)
   }
-  lifecycle.serving()
-  process.stdout.write(`carrinho listens on ${urlOf(app.server.address() as AddressInfo)}\n`)
+  serverState.markServing()
+  process.stdout.write(`carrinho listens on ${formatListenUrl(app.server.address() as AddressInfo)}\n`)
 }
 
 /** Loads what sends mails only where there is a mail server. */
 async function startMail(
   { mail }: Config,
-  { store, lifecycle, log }: { store: Store; lifecycle: Lifecycle; log: FastifyBaseLogger }
+  { store, serverState, log }: { store: Store; serverState: ServerState; log: FastifyBaseLogger }
 ) {
   if (!mail) return undefined
-  const { startMailing } = await import('./mail/queue-worker.ts')
-  return startMailing({ store, lifecycle, mail, log: (level, about, message) => log[level](about, message) })
+  const { startMailWorker } = await import('./mail/queue-worker.ts')
+  return startMailWorker({ store, serverState, mail, log: (level, fields, message) => log[level](fields, message) })
 }
 
-interface Described {
+interface SerializedError {
   [key: string]: unknown
   type: string
   message: string
@@ -193,15 +194,15 @@ interface Described {
 }
 
 /** Keeps out of the log what drivers attach to their errors: statements, values and rows. */
-function describeError(error: Error): Described {
+function serializeError(error: Error): SerializedError {
   const { name, message, stack = '', cause } = error
   const code = 'code' in error ? error.code : undefined
-  return { type: name, code, message, stack, cause: cause instanceof Error ? describeError(cause) : undefined }
+  return { type: name, code, message, stack, cause: cause instanceof Error ? serializeError(cause) : undefined }
 }
 
-function openSecret(dataDir: string): string {
+function loadSessionSecret(dataDir: string): string {
   try {
-    return embeddedSecret(dataDir)
+    return loadOrCreateSessionSecret(dataDir)
   } catch (error) {
     if (error instanceof ConfigError) throw error
     const reason = error instanceof Error ? error.message : String(error)
@@ -209,7 +210,7 @@ function openSecret(dataDir: string): string {
   }
 }
 
-function listenMistake(error: unknown, { host, port }: Config): unknown {
+function toListenError(error: unknown, { host, port }: Config): unknown {
   const { code, syscall } = error as NodeJS.ErrnoException
   switch (code) {
     case 'EADDRINUSE':
@@ -225,7 +226,7 @@ function listenMistake(error: unknown, { host, port }: Config): unknown {
   }
 }
 
-function urlOf({ address, port }: AddressInfo): string {
+function formatListenUrl({ address, port }: AddressInfo): string {
   if (address === '0.0.0.0' || address === '::') return `http://localhost:${port}`
   return `http://${isIPv6(address) ? `[${address}]` : address}:${port}`
 }

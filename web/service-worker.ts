@@ -2,13 +2,13 @@
 // sends the outbox when the connection returns, even if no page is open.
 
 import { cacheAsset, findCachedAsset, loadAsset } from './offline/asset-cache.ts'
-import { deletePages, findCachedPage, updatePageCache } from './offline/page-cache.ts'
-import { isPending } from './outbox/entry.ts'
+import { clearPageCaches, findCachedPage, updatePageCache } from './offline/page-cache.ts'
+import { isPendingEntry } from './outbox/entry.ts'
 import { Outbox } from './outbox/outbox.ts'
-import { isStuck } from './outbox/schedule.ts'
-import { EntryStore } from './outbox/storage.ts'
-import { endsSession } from './shared/account.ts'
-import { isOurPage, isOutage, readResponse, sleep } from './shared/request.ts'
+import { isStuckEntry } from './outbox/schedule.ts'
+import { OutboxStore } from './outbox/storage.ts'
+import { isSessionEndingPath } from './shared/account.ts'
+import { isAppPage, isOutageResponse, readResponse, sleep } from './shared/request.ts'
 
 interface ExtendableEvent extends Event {
   waitUntil(done: Promise<unknown>): void
@@ -25,7 +25,7 @@ const worker = globalThis as unknown as {
 }
 
 const OFFLINE_PAGE = '/sem-ligacao'
-const SLOW_MS = 3_000
+const CACHE_FALLBACK_AFTER_MS = 3_000
 
 /** A full or failing cache must not break a request that the network can serve. */
 const ignoreFailure = <T>(operation: Promise<T>): Promise<T | undefined> => operation.catch(() => undefined)
@@ -42,14 +42,14 @@ async function fetchPage(event: ExtendableEvent, request: Request): Promise<Resp
 async function isUsable(response: Response | undefined): Promise<boolean> {
   if (!response) return false
   const error = response.status >= 400 && (await ignoreFailure(readResponse(response.clone())))
-  return error === false || (error !== undefined && !isOutage(error))
+  return error === false || (error !== undefined && !isOutageResponse(error))
 }
 
 async function navigate(event: FetchEvent): Promise<Response> {
   const fetching = fetchPage(event, event.request)
   // A late response still updates the cache.
   event.waitUntil(fetching)
-  const isFresh = await Promise.race([fetching.then(isUsable), sleep(SLOW_MS)])
+  const isFresh = await Promise.race([fetching.then(isUsable), sleep(CACHE_FALLBACK_AFTER_MS)])
   return (
     (!isFresh && (await ignoreFailure(findCachedPage(event.request.url)))) ||
     (await fetching) ||
@@ -64,11 +64,11 @@ async function cacheFirstPage(event: ExtendableEvent, page: string, assets: read
   for (const url of [page, '/listas/']) await fetchPage(event, new Request(url))
   // Without cookies, as all accounts on this device share this page.
   const response = await fetch(OFFLINE_PAGE, { credentials: 'omit' })
-  if (response.ok && isOurPage(await readResponse(response.clone()))) await cacheAsset(OFFLINE_PAGE, response)
+  if (response.ok && isAppPage(await readResponse(response.clone()))) await cacheAsset(OFFLINE_PAGE, response)
 }
 
 const outboxes = new Map<string, Outbox>()
-const store = new EntryStore()
+const store = new OutboxStore()
 
 function getOutbox(account: string): Outbox {
   let token = ''
@@ -88,9 +88,9 @@ function getOutbox(account: string): Outbox {
 /** Fails if something may still be waiting, so that the browser tries again. */
 async function sendAll(): Promise<void> {
   await store.read()
-  const senders = Array.from(new Set(store.entries.filter(isPending).map(({ account }) => account)), getOutbox)
+  const senders = Array.from(new Set(store.entries.filter(isPendingEntry).map(({ account }) => account)), getOutbox)
   for (const outbox of senders) await outbox.send()
-  if (store.needsRetry || senders.some(({ isOffline, pending }) => isOffline || pending.some(isStuck)))
+  if (store.needsRetry || senders.some(({ isOffline, pending }) => isOffline || pending.some(isStuckEntry)))
     throw new Error('the outbox was not sent')
 }
 
@@ -108,7 +108,7 @@ worker.addEventListener<FetchEvent>('fetch', event => {
   const { request } = event
   const { origin, pathname } = new URL(request.url)
   if (origin !== location.origin) return
-  if (request.method === 'POST' && endsSession(pathname)) event.waitUntil(deletePages())
+  if (request.method === 'POST' && isSessionEndingPath(pathname)) event.waitUntil(clearPageCaches())
   if (request.method !== 'GET') return
   if (pathname.startsWith('/static/')) event.respondWith(loadAsset(request))
   else if (request.mode === 'navigate') event.respondWith(navigate(event))

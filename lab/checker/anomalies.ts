@@ -1,72 +1,76 @@
-import type { Line } from '../workload/history.ts'
+import type { RequestRecord } from '../workload/history.ts'
 import { groupBy } from './group.ts'
-import { followItem, type Moment, type State } from './linearisations.ts'
-import { gatherWrites, type Write } from './writes.ts'
+import { computeItemMoments, type ItemMoment, type ItemState } from './linearisations.ts'
+import { collectWrites, type LogicalWrite } from './writes.ts'
 
 /** All that was written of an item, and what it may be at any time. */
-export interface Fate {
-  writes: readonly Write[]
-  moments: readonly Moment[]
+export interface ItemTimeline {
+  writes: readonly LogicalWrite[]
+  moments: readonly ItemMoment[]
 }
 
 /** The items of one list. */
-export type Fates = ReadonlyMap<string, Fate>
+export type ListTimelines = ReadonlyMap<string, ItemTimeline>
 
 /** Every list's items, by its name. */
-export function followLists(history: readonly Line[]): Map<string, Fates> {
-  const lists = new Map<string, Fates>()
-  for (const [list, writes] of groupBy(gatherWrites(history), write => write.list)) {
+export function buildListTimelines(history: readonly RequestRecord[]): Map<string, ListTimelines> {
+  const lists = new Map<string, ListTimelines>()
+  for (const [list, writes] of groupBy(collectWrites(history), write => write.list)) {
     const byItem = groupBy(
       writes.flatMap(write => write.items.map(item => ({ item, write }))),
       ({ item }) => item
     )
-    const fates = Array.from(byItem, ([item, all]): [string, Fate] => {
-      const its = all.map(({ write }) => write)
-      return [item, { writes: its, moments: followItem(item, its) }]
+    const timelines = Array.from(byItem, ([item, entries]): [string, ItemTimeline] => {
+      const itemWrites = entries.map(({ write }) => write)
+      return [item, { writes: itemWrites, moments: computeItemMoments(item, itemWrites) }]
     })
-    lists.set(list, new Map(fates))
+    lists.set(list, new Map(timelines))
   }
   return lists
 }
 
-export type WrongKind = 'lost' | 'twice' | 'back' | 'altered'
+export type AnomalyKind = 'lost' | 'twice' | 'back' | 'altered'
 
 /** An item that is not as any order of its writes makes it. */
-export interface Wrong {
-  kind: WrongKind
+export interface Anomaly {
+  kind: AnomalyKind
   item: string
   /** What is wrong with it, in words. */
   text: string
 }
 
-type Row = Exclude<State, null>
+type PresentState = Exclude<ItemState, null>
 /** What a read showed of an item: null where it did not show that. */
-type Shown = { [Part in keyof Row]: Row[Part] | null }
+type ObservedState = { [Part in keyof PresentState]: PresentState[Part] | null }
 
 /**
  * Compares a list as it was read with its writes: what was acknowledged before it was asked for is in it, what was begun after
  * its answer is not, and what was under way may be or not.
  * @param expected all items that may have to be there
  */
-export function judgeRead(read: Line, fates: Fates, expected: Iterable<string> = fates.keys()): Wrong[] {
-  const shown = readRows(read)
-  const wrong: Wrong[] = []
-  for (const item of new Set([...shown.keys(), ...expected])) {
-    const fate = fates.get(item)
-    if (!fate) {
+export function findReadAnomalies(
+  read: RequestRecord,
+  timelines: ListTimelines,
+  expected: Iterable<string> = timelines.keys()
+): Anomaly[] {
+  const observed = readRows(read)
+  const anomalies: Anomaly[] = []
+  for (const item of new Set([...observed.keys(), ...expected])) {
+    const timeline = timelines.get(item)
+    if (!timeline) {
       // As wrong as one that came back.
-      wrong.push({ kind: 'back', item, text: `never written, yet there: ${item}` })
+      anomalies.push({ kind: 'back', item, text: `never written, yet there: ${item}` })
       continue
     }
-    const { writes, moments } = fate
-    const rows = shown.get(item) ?? []
-    const states = statesBetween(moments, read.at, read.at + read.ms)
-    if (rows.length > 1) wrong.push({ kind: 'twice', item, text: `${rows.length} times: ${item}` })
+    const { writes, moments } = timeline
+    const rows = observed.get(item) ?? []
+    const states = getStatesBetween(moments, read.at, read.at + read.ms)
+    if (rows.length > 1) anomalies.push({ kind: 'twice', item, text: `${rows.length} times: ${item}` })
     // What the answers contradict each other about is told of the writes.
-    if (states.length === 0 || isOneOf(states, rows[0])) continue
-    wrong.push(describe(item, rows[0], states, writes))
+    if (states.length === 0 || matchesAnyState(states, rows[0])) continue
+    anomalies.push(classifyAnomaly(item, rows[0], states, writes))
   }
-  return wrong
+  return anomalies
 }
 
 /**
@@ -74,78 +78,91 @@ export function judgeRead(read: Line, fates: Fates, expected: Iterable<string> =
  * never was.
  * @param wrong what `judgeRead` found
  */
-export function findAge(read: Line, wrong: readonly Wrong[], fates: Fates): number | undefined {
-  const shown = readRows(read)
-  let wasAt = read.at
-  for (const { item, kind } of wrong) {
-    const moments = fates.get(item)?.moments ?? []
+export function findStalenessMs(
+  read: RequestRecord,
+  anomalies: readonly Anomaly[],
+  timelines: ListTimelines
+): number | undefined {
+  const observed = readRows(read)
+  let validAt = read.at
+  for (const { item, kind } of anomalies) {
+    const moments = timelines.get(item)?.moments ?? []
     const last = moments.findLastIndex(
-      ({ fromMs, states }) => fromMs <= read.at && isOneOf(states, shown.get(item)?.[0])
+      ({ fromMs, states }) => fromMs <= read.at && matchesAnyState(states, observed.get(item)?.[0])
     )
-    const until = moments[last + 1]
-    if (kind === 'twice' || last < 0 || !until) return undefined
-    wasAt = Math.min(wasAt, until.fromMs)
+    const nextMoment = moments[last + 1]
+    if (kind === 'twice' || last < 0 || !nextMoment) return undefined
+    validAt = Math.min(validAt, nextMoment.fromMs)
   }
-  const isAsThen = judgeRead({ ...read, at: wasAt, ms: 0 }, fates).length === 0
-  return isAsThen ? read.at - wasAt : undefined
+  const matchesEarlierState = findReadAnomalies({ ...read, at: validAt, ms: 0 }, timelines).length === 0
+  return matchesEarlierState ? read.at - validAt : undefined
 }
 
-function readRows({ items = [], ticked, quantities }: Line): Map<string, Shown[]> {
-  const rows = new Map<string, Shown[]>()
+function readRows({ items = [], ticked, quantities }: RequestRecord): Map<string, ObservedState[]> {
+  const rows = new Map<string, ObservedState[]>()
   const isTicked = ticked && new Set(ticked)
   for (const [index, item] of items.entries()) {
     const row = { quantity: quantities?.[index] ?? null, done: isTicked?.has(item) ?? null }
-    const known = rows.get(item)
-    if (known) known.push(row)
+    const existing = rows.get(item)
+    if (existing) existing.push(row)
     else rows.set(item, [row])
   }
   return rows
 }
 
 /** What an item may have been at any moment from one time to another. */
-function statesBetween(moments: readonly Moment[], fromMs: number, toMs: number): readonly State[] {
+function getStatesBetween(moments: readonly ItemMoment[], fromMs: number, toMs: number): readonly ItemState[] {
   let last = moments.length - 1
-  while ((moments[last] as Moment).fromMs > toMs) last -= 1
+  while ((moments[last] as ItemMoment).fromMs > toMs) last -= 1
   let first = last
   // A moment that ends as the read begins belongs to it, as clocks are coarse.
-  while (first > 0 && (moments[first] as Moment).fromMs >= fromMs) first -= 1
-  return first === last ? (moments[last] as Moment).states : moments.slice(first, last + 1).flatMap(each => each.states)
+  while (first > 0 && (moments[first] as ItemMoment).fromMs >= fromMs) first -= 1
+  return first === last
+    ? (moments[last] as ItemMoment).states
+    : moments.slice(first, last + 1).flatMap(moment => moment.states)
 }
 
-const isOneOf = (states: readonly State[], row: Shown | undefined): boolean =>
+const matchesAnyState = (states: readonly ItemState[], row: ObservedState | undefined): boolean =>
   states.some(state =>
     state === null || row === undefined
       ? state === null && row === undefined
       : (row.quantity ?? state.quantity) === state.quantity && (row.done ?? state.done) === state.done
   )
 
-function describe(item: string, row: Shown | undefined, states: readonly State[], writes: readonly Write[]): Wrong {
-  const there = states.filter(state => state !== null)
+function classifyAnomaly(
+  item: string,
+  row: ObservedState | undefined,
+  states: readonly ItemState[],
+  writes: readonly LogicalWrite[]
+): Anomaly {
+  const presentStates = states.filter(state => state !== null)
   if (!row) return { kind: 'lost', item, text: `lost: ${item}` }
-  if (there.length === 0) {
-    const wasTaken = writes.some(({ what, outcome }) => /remove|clear|undo/.test(what) && outcome === 'ok')
-    return { kind: 'back', item, text: `${wasTaken ? 'removed' : 'refused'}, yet there: ${item}` }
+  if (presentStates.length === 0) {
+    const wasRemoved = writes.some(({ what, outcome }) => /remove|clear|undo/.test(what) && outcome === 'ok')
+    return { kind: 'back', item, text: `${wasRemoved ? 'removed' : 'rejected'}, yet there: ${item}` }
   }
-  return { kind: 'altered', item, text: `${describeAltered(row, there, writes)}: ${item}` }
+  return { kind: 'altered', item, text: `${describeAltered(row, presentStates, writes)}: ${item}` }
 }
 
 /** How an item is otherwise than in any of the states in which it may be. */
-function describeAltered(row: Shown, states: readonly Row[], writes: readonly Write[]): string {
+function describeAltered(row: ObservedState, states: readonly PresentState[], writes: readonly LogicalWrite[]): string {
   if (row.done !== null && states.every(({ done }) => done !== row.done)) {
     return row.done ? 'unticked, yet ticked' : 'ticked, yet to buy again'
   }
-  const shown = row.quantity ?? 0
+  const observed = row.quantity ?? 0
   const expected = new Set(states.map(({ quantity }) => quantity))
-  const told = `${shown / 1_000} instead of ${[...expected].map(each => each / 1_000).join(' or ')}`
-  const isOff = (by: number) => expected.has(shown - by)
-  for (const { what, told: line, outcome } of writes) {
+  const mismatch = `${observed / 1_000} instead of ${[...expected].map(quantity => quantity / 1_000).join(' or ')}`
+  const isOffBy = (difference: number) => expected.has(observed - difference)
+  for (const { what, request: attempt, outcome } of writes) {
     if (outcome !== 'ok') continue
-    const { delta = 0, quantity = 0 } = line
-    if (what === 'add' && isOff(quantity)) return `${told}, as if ${quantity / 1_000} was added twice`
-    if (what === 'adjust' && isOff(delta)) return `${told}, as if ${step(delta)} counted twice`
-    if (what === 'adjust' && isOff(-delta)) return `${told}, as if ${step(delta)} was lost, or undone twice`
+    const { delta = 0, quantity = 0 } = attempt
+    if (what === 'add' && isOffBy(quantity)) return `${mismatch}, as if ${quantity / 1_000} was added twice`
+    if (what === 'adjust' && isOffBy(delta)) return `${mismatch}, as if ${formatStep(delta)} counted twice`
+    if (what === 'adjust' && isOffBy(-delta)) return `${mismatch}, as if ${formatStep(delta)} was lost, or undone twice`
   }
-  return writes.some(({ what, outcome }) => what === 'edit' && outcome === 'ok') ? `${told}, an edit lost` : told
+  return writes.some(({ what, outcome }) => what === 'edit' && outcome === 'ok')
+    ? `${mismatch}, an edit lost`
+    : mismatch
 }
 
-const step = (delta: number) => `${delta > 0 ? '+' : '−'}${Math.abs(delta) / 1_000}`
+const formatStep = (delta: number) => `${delta > 0 ? '+' : '−'}${Math.abs(delta) / 1_000}`

@@ -1,4 +1,4 @@
-import type { Line } from '../workload/history.ts'
+import type { RequestRecord } from '../workload/history.ts'
 
 /** DB_REQUEST_MS, as the web servers have it. */
 const REQUEST_DEADLINE_MS = 8_000
@@ -10,49 +10,51 @@ const REQUEST_DEADLINE_MS = 8_000
  * - `a page that retries`: those that waited for the database as long as a request may, or came after one that did, if each
  *   got the site's own 503.
  */
-export type Allowance = number | 'in flight' | 'a page that retries'
+export type FailureAllowance = number | 'in flight' | 'a page that retries'
 
-type Failure = Pick<Line, 'at' | 'ms' | 'server' | 'status' | 'operation' | 'attempt'>
+type Failure = Pick<RequestRecord, 'at' | 'ms' | 'server' | 'status' | 'operation' | 'attempt'>
 
 /**
  * Counts the actions that failed. A second click or a retry that gets no response is part of the same interruption: how
  * long that lasts is a latency claim. Every error response counts.
  */
 function countInterruptions(failures: readonly Failure[]): number {
-  const responses = failures.filter(line => line.status !== undefined)
-  const firstAttempts = failures.filter(line => line.status === undefined && (line.attempt ?? 1) === 1)
-  return responses.length + new Set(firstAttempts.map(line => line.operation ?? line)).size
+  const responses = failures.filter(request => request.status !== undefined)
+  const firstAttempts = failures.filter(request => request.status === undefined && (request.attempt ?? 1) === 1)
+  return responses.length + new Set(firstAttempts.map(request => request.operation ?? request)).size
 }
 
 /**
  * @param bad the customers' failed requests, of all repetitions
  * @param perRound those that touch each repetition
  */
-export function mayFail(
-  allowed: Allowance | undefined,
-  bad: readonly Failure[],
+export function areFailuresAllowed(
+  allowance: FailureAllowance | undefined,
+  failures: readonly Failure[],
   perRound: readonly (readonly Failure[])[],
-  customers: number
+  customerCount: number
 ): boolean {
-  if (allowed === 'in flight')
+  if (allowance === 'in flight')
     return (
-      perRound.every(round => countInterruptions(round) <= customers) &&
-      countInterruptions(bad) <= customers * perRound.length
+      perRound.every(round => countInterruptions(round) <= customerCount) &&
+      countInterruptions(failures) <= customerCount * perRound.length
     )
-  if (allowed !== 'a page that retries') return bad.length <= (allowed ?? 0)
+  if (allowance !== 'a page that retries') return failures.length <= (allowance ?? 0)
   // Each waited as long as it may, or came while its web server had been without a database for that long.
-  const patient = bad.filter(line => line.ms >= 0.95 * REQUEST_DEADLINE_MS)
-  const isExcused = (line: Failure) =>
-    patient.some(
+  const timedOut = failures.filter(request => request.ms >= 0.95 * REQUEST_DEADLINE_MS)
+  const isExcused = (request: Failure) =>
+    timedOut.some(
       other =>
-        other.server === line.server && other.at <= line.at && line.at <= other.at + other.ms + REQUEST_DEADLINE_MS
+        other.server === request.server &&
+        other.at <= request.at &&
+        request.at <= other.at + other.ms + REQUEST_DEADLINE_MS
     )
-  return bad.every(line => line.status === 503 && isExcused(line))
+  return failures.every(request => request.status === 503 && isExcused(request))
 }
 
-export function describeFailures(bad: readonly Line[]): string {
+export function describeFailures(failures: readonly RequestRecord[]): string {
   const counts = new Map<string, number>()
-  for (const { what, status, error } of bad) {
+  for (const { what, status, error } of failures) {
     const name = `${what} ${status ?? error ?? '?'}`
     counts.set(name, (counts.get(name) ?? 0) + 1)
   }

@@ -1,9 +1,9 @@
-import { type Line, listOf } from '../workload/history.ts'
-import { LONGEST_LIST } from '../workload/shopping.ts'
-import { followLists, judgeRead } from './anomalies.ts'
-import { gatherWrites } from './writes.ts'
+import { getListName, type RequestRecord } from '../workload/history.ts'
+import { MAX_WORKLOAD_LIST_ITEMS } from '../workload/shopping.ts'
+import { buildListTimelines, findReadAnomalies } from './anomalies.ts'
+import { collectWrites } from './writes.ts'
 
-export interface Ledger {
+export interface WriteLedger {
   /** Items whose adding was acknowledged. */
   acknowledged: number
   /** Of those that must be there at the end, how many are. */
@@ -21,7 +21,7 @@ export interface Ledger {
 }
 
 export interface LedgerVerdict {
-  ledger: Ledger
+  ledger: WriteLedger
   verdict: 'good' | 'bad' | 'nothing proved'
   /** The items or the reasons behind the verdict, at most ten. */
   evidence: string[]
@@ -31,47 +31,50 @@ export interface LedgerVerdict {
  * Customers who remove nearly all they add leave little to be looked for: at least half of what was acknowledged is there at the
  * end, or half a full list for each.
  */
-export const provesMuch = ({ acknowledged, present }: Ledger, lists: number): boolean =>
-  present > 0 && present >= Math.min(acknowledged / 2, (lists * LONGEST_LIST) / 2)
+export const hasEnoughCoverage = ({ acknowledged, present }: WriteLedger, listCount: number): boolean =>
+  present > 0 && present >= Math.min(acknowledged / 2, (listCount * MAX_WORKLOAD_LIST_ITEMS) / 2)
 
 /**
  * Compares what the customers were told with what their lists hold at the end, which is the last read of each. A customer without
  * a final list proves nothing about its items.
  */
-export function checkLedger(history: readonly Line[]): LedgerVerdict {
-  const finals = new Map<string, Line>()
-  for (const line of history) if (line.what === 'final' && line.items) finals.set(listOf(line), line)
-  const unknown = gatherWrites(history).filter(({ outcome }) => outcome === 'unknown').length
-  const ledger: Ledger = { acknowledged: 0, present: 0, lost: 0, twice: 0, back: 0, altered: 0, unknown }
-  const bad: string[] = []
-  const unread = new Set<string>()
-  const lists = followLists(history)
-  for (const [list, fates] of lists) {
-    const final = finals.get(list)
-    if (!final) unread.add(list)
-    const there = new Set(final?.items)
-    for (const [item, { writes, moments }] of fates) {
+export function checkLedger(history: readonly RequestRecord[]): LedgerVerdict {
+  const finalReads = new Map<string, RequestRecord>()
+  for (const request of history)
+    if (request.what === 'final' && request.items) finalReads.set(getListName(request), request)
+  const unknown = collectWrites(history).filter(({ outcome }) => outcome === 'unknown').length
+  const ledger: WriteLedger = { acknowledged: 0, present: 0, lost: 0, twice: 0, back: 0, altered: 0, unknown }
+  const violations: string[] = []
+  const unreadLists = new Set<string>()
+  const lists = buildListTimelines(history)
+  for (const [list, timelines] of lists) {
+    const final = finalReads.get(list)
+    if (!final) unreadLists.add(list)
+    const finalItems = new Set(final?.items)
+    for (const [item, { writes, moments }] of timelines) {
       if (writes.some(({ what, outcome }) => what === 'add' && outcome === 'ok')) ledger.acknowledged += 1
-      const ends = moments.at(-1)?.states ?? []
-      if (there.has(item) && ends.length > 0 && ends.every(end => end !== null)) ledger.present += 1
-      if (ends.length > 0) continue
+      const finalStates = moments.at(-1)?.states ?? []
+      if (finalItems.has(item) && finalStates.length > 0 && finalStates.every(state => state !== null))
+        ledger.present += 1
+      if (finalStates.length > 0) continue
       ledger.altered += 1
-      bad.push(`no order of its writes explains their answers: ${item}`)
+      violations.push(`no order of its writes explains their answers: ${item}`)
     }
   }
-  for (const [list, final] of finals) {
-    for (const { kind, text } of judgeRead(final, lists.get(list) ?? new Map())) {
+  for (const [list, final] of finalReads) {
+    for (const { kind, text } of findReadAnomalies(final, lists.get(list) ?? new Map())) {
       ledger[kind] += 1
-      bad.push(text)
+      violations.push(text)
     }
   }
 
-  if (bad.length > 0) return { ledger, verdict: 'bad', evidence: bad.slice(0, 10) }
-  const doubts: string[] = []
-  if (ledger.acknowledged === 0) doubts.push('no write was acknowledged')
-  if (unread.size > 0) doubts.push(`no final list of ${[...unread].sort().join(', ')}`)
-  if (ledger.acknowledged > 0 && ledger.present === 0) doubts.push('no acknowledged item was left to be looked for')
-  if (doubts.length > 0) return { ledger, verdict: 'nothing proved', evidence: doubts }
+  if (violations.length > 0) return { ledger, verdict: 'bad', evidence: violations.slice(0, 10) }
+  const inconclusiveReasons: string[] = []
+  if (ledger.acknowledged === 0) inconclusiveReasons.push('no write was acknowledged')
+  if (unreadLists.size > 0) inconclusiveReasons.push(`no final list of ${[...unreadLists].sort().join(', ')}`)
+  if (ledger.acknowledged > 0 && ledger.present === 0)
+    inconclusiveReasons.push('no acknowledged item was left to be looked for')
+  if (inconclusiveReasons.length > 0) return { ledger, verdict: 'nothing proved', evidence: inconclusiveReasons }
   return {
     ledger,
     verdict: 'good',

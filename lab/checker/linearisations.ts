@@ -1,93 +1,98 @@
-import type { Write } from './writes.ts'
+import type { LogicalWrite } from './writes.ts'
 
 /** An item on a list; null: it is not there. */
-export type State = Readonly<{ quantity: number; done: boolean }> | null
+export type ItemState = Readonly<{ quantity: number; done: boolean }> | null
 
 /** What a write did to an item. */
 interface Effect {
-  before: State
-  after: State
+  before: ItemState
+  after: ItemState
 }
 
-const same = (one: State, other: State): boolean =>
-  one === other || (one !== null && other !== null && one.quantity === other.quantity && one.done === other.done)
+const isSameState = (a: ItemState, b: ItemState): boolean =>
+  a === b || (a !== null && b !== null && a.quantity === b.quantity && a.done === b.done)
 
 /** What an undo makes of an item that is as the write left it, in what that touched; undefined: it is not. */
-function takeBack(state: State, { before, after }: Effect): State | undefined {
-  if (before === null || after === null) return same(state, after) ? before : undefined
+function applyUndo(state: ItemState, { before, after }: Effect): ItemState | undefined {
+  if (before === null || after === null) return isSameState(state, after) ? before : undefined
   if (state === null) return undefined
-  let back = state
+  let reverted = state
   if (before.done !== after.done) {
     if (state.done !== after.done) return undefined
-    back = { ...back, done: before.done }
+    reverted = { ...reverted, done: before.done }
   }
   if (before.quantity !== after.quantity) {
     if (state.quantity !== after.quantity) return undefined
-    back = { ...back, quantity: before.quantity }
+    reverted = { ...reverted, quantity: before.quantity }
   }
-  return back
+  return reverted
 }
 
 /** What a write may make of an item that is in `state`; nothing when its answer says otherwise. */
-function follow(write: Write, item: string, state: State, effects: ReadonlyMap<string, Effect>): State[] {
-  const { what, told, outcome } = write
+function applyWrite(
+  write: LogicalWrite,
+  item: string,
+  state: ItemState,
+  effects: ReadonlyMap<string, Effect>
+): ItemState[] {
+  const { what, request, outcome } = write
   if (what === 'add') {
-    const { quantity = 1_000 } = told
-    const isToBuy = state !== null && !state.done
+    const { quantity = 1_000 } = request
+    const isUnticked = state !== null && !state.done
     // What is still to buy stays as it is, and that is said; what was ticked is to buy again, as much as was asked for.
-    if (outcome === 'ok' && isToBuy !== (told.missing === true)) return []
-    return [isToBuy ? state : { quantity, done: false }]
+    if (outcome === 'ok' && isUnticked !== (request.missing === true)) return []
+    return [isUnticked ? state : { quantity, done: false }]
   }
-  if (told.missing) return state === null ? [null] : []
+  if (request.missing) return state === null ? [null] : []
   if (what === 'remove') return [null]
   if (what === 'undo') {
-    const effect = effects.get(told.undoes ?? '')
+    const effect = effects.get(request.undoes ?? '')
     if (!effect) return []
-    const back = takeBack(state, effect)
-    return back === undefined ? [] : [back]
+    const reverted = applyUndo(state, effect)
+    return reverted === undefined ? [] : [reverted]
   }
   if (what === 'clear') {
     // Without an answer it is not known what was still as it was seen.
-    if (!told.cleared) return state?.done ? [null, state] : [state]
-    if (!told.cleared.includes(item)) return [state]
+    if (!request.cleared) return state?.done ? [null, state] : [state]
+    if (!request.cleared.includes(item)) return [state]
     return state?.done ? [null] : []
   }
   if (state === null) return []
-  if (what === 'tick') return [{ ...state, done: told.done ?? true }]
+  if (what === 'tick') return [{ ...state, done: request.done ?? true }]
   if (what === 'edit') {
-    const { quantity = state.quantity, seen } = told
+    const { quantity = state.quantity, seen } = request
     // Nothing is overwritten that whoever typed it had not seen.
     return seen === undefined || state.quantity === seen || state.quantity === quantity ? [{ ...state, quantity }] : []
   }
-  const quantity = state.quantity + (told.delta ?? 0)
-  return told.left === undefined || told.left === quantity ? [{ ...state, quantity }] : []
+  const quantity = state.quantity + (request.delta ?? 0)
+  return request.left === undefined || request.left === quantity ? [{ ...state, quantity }] : []
 }
 
 /** What an item may be from one time to the next. */
-export interface Moment {
+export interface ItemMoment {
   fromMs: number
   /** Each is that of some order of the writes. None: no order explains what was answered until then. */
-  states: readonly State[]
+  states: readonly ItemState[]
 }
 
 /** One order of the writes so far, as far as it matters to what may come. */
-interface Order {
-  state: State
+interface Linearisation {
+  state: ItemState
   /** Of the writes under way, those that are done. */
-  done: ReadonlySet<Write>
+  applied: ReadonlySet<LogicalWrite>
   /** What those did that are taken back later. */
   effects: ReadonlyMap<string, Effect>
 }
 
-const FIRST: Order = { state: null, done: new Set(), effects: new Map() }
+const EMPTY_LINEARISATION: Linearisation = { state: null, applied: new Set(), effects: new Map() }
 
 /**
  * What an item may be at any time. A write is done at one moment between its first sending and its first acknowledgement, and
  * agrees with its answer; one without an answer is done at any time since, or never.
  */
-export function followItem(item: string, writes: readonly Write[]): Moment[] {
+export function computeItemMoments(item: string, writes: readonly LogicalWrite[]): ItemMoment[] {
   const possible = writes.filter(({ outcome }) => outcome !== 'fail')
-  const undone = new Set(possible.map(({ told }) => told.undoes))
+  const undone = new Set(possible.map(({ request }) => request.undoes))
   // What is sent and acknowledged in the same instant overlaps.
   const events = possible
     .flatMap(write => [
@@ -96,50 +101,53 @@ export function followItem(item: string, writes: readonly Write[]): Moment[] {
     ])
     .filter(({ at }) => at !== Number.POSITIVE_INFINITY)
     .sort((a, b) => a.at - b.at || Number(a.isEnd) - Number(b.isEnd))
-  const moments: Moment[] = [{ fromMs: Number.NEGATIVE_INFINITY, states: [null] }]
-  const underWay = new Set<Write>()
-  let orders = [FIRST]
+  const moments: ItemMoment[] = [{ fromMs: Number.NEGATIVE_INFINITY, states: [null] }]
+  const inFlight = new Set<LogicalWrite>()
+  let linearisations = [EMPTY_LINEARISATION]
   for (const { write, at, isEnd } of events) {
     if (isEnd) {
-      underWay.delete(write)
-      orders = orders
-        .filter(({ done }) => done.has(write))
-        .map(order => ({ ...order, done: new Set([...order.done].filter(other => other !== write)) }))
+      inFlight.delete(write)
+      linearisations = linearisations
+        .filter(({ applied }) => applied.has(write))
+        .map(linearisation => ({
+          ...linearisation,
+          applied: new Set([...linearisation.applied].filter(other => other !== write))
+        }))
     } else {
-      underWay.add(write)
-      orders = extend(orders, item, underWay, undone)
+      inFlight.add(write)
+      linearisations = extendLinearisations(linearisations, item, inFlight, undone)
     }
-    moments.push({ fromMs: at, states: unique(orders.map(({ state }) => state)) })
+    moments.push({ fromMs: at, states: uniqueStates(linearisations.map(({ state }) => state)) })
   }
   return moments
 }
 
 /** These orders, and all that come of them when any of the writes under way are done, in any order. */
-function extend(
-  orders: readonly Order[],
+function extendLinearisations(
+  linearisations: readonly Linearisation[],
   item: string,
-  underWay: ReadonlySet<Write>,
+  inFlight: ReadonlySet<LogicalWrite>,
   undone: ReadonlySet<string | undefined>
-): Order[] {
-  const found = new Map<string, Order>()
-  const visit = (order: Order): void => {
-    const { state, done, effects } = order
-    const place = JSON.stringify([state, [...done].map(({ operation }) => operation).sort(), [...effects]])
-    if (found.has(place)) return
-    found.set(place, order)
-    for (const write of underWay) {
-      if (done.has(write)) continue
-      for (const after of follow(write, item, state, effects)) {
+): Linearisation[] {
+  const found = new Map<string, Linearisation>()
+  const visit = (linearisation: Linearisation): void => {
+    const { state, applied, effects } = linearisation
+    const key = JSON.stringify([state, [...applied].map(({ operation }) => operation).sort(), [...effects]])
+    if (found.has(key)) return
+    found.set(key, linearisation)
+    for (const write of inFlight) {
+      if (applied.has(write)) continue
+      for (const after of applyWrite(write, item, state, effects)) {
         const { operation } = write
         const effect: [string, Effect][] = undone.has(operation) ? [[operation, { before: state, after }]] : []
-        visit({ state: after, done: new Set([...done, write]), effects: new Map([...effects, ...effect]) })
+        visit({ state: after, applied: new Set([...applied, write]), effects: new Map([...effects, ...effect]) })
       }
     }
   }
-  for (const order of orders) visit(order)
+  for (const linearisation of linearisations) visit(linearisation)
   return [...found.values()]
 }
 
-const unique = (states: readonly State[]): State[] => [
+const uniqueStates = (states: readonly ItemState[]): ItemState[] => [
   ...new Map(states.map(state => [JSON.stringify(state), state])).values()
 ]

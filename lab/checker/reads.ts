@@ -1,18 +1,25 @@
-import { type Line, listOf } from '../workload/history.ts'
-import { type Fate, type Fates, findAge, followLists, judgeRead, type WrongKind } from './anomalies.ts'
+import { getListName, type RequestRecord } from '../workload/history.ts'
+import {
+  type AnomalyKind,
+  buildListTimelines,
+  findReadAnomalies,
+  findStalenessMs,
+  type ItemTimeline,
+  type ListTimelines
+} from './anomalies.ts'
 import { groupBy } from './group.ts'
-import type { Moment } from './linearisations.ts'
-import { gatherWrites } from './writes.ts'
+import type { ItemMoment } from './linearisations.ts'
+import { collectWrites } from './writes.ts'
 
 /** `stale`: all of it was so at one time, but not any more. */
-export type WrongRead = WrongKind | 'stale'
+export type ReadAnomalyKind = AnomalyKind | 'stale'
 
-export interface Reads {
+export interface ReadReport {
   /** Those that followed a write on the same list. */
   checked: number
   /** Reads that showed what no order of the writes leads to, and how many of them each is. */
   wrong: number
-  kinds: Partial<Record<WrongRead, number>>
+  kinds: Partial<Record<ReadAnomalyKind, number>>
   /** Of the checked reads, those that another web server or another database node answered than the last write. */
   elsewhere: number
   /** Of the checked reads, those that another web server answered. */
@@ -21,40 +28,41 @@ export interface Reads {
 }
 
 /** Judges every list that was read, as JSON or as a page, whoever wrote on it meanwhile. */
-export function checkReads(history: readonly Line[]): Reads {
-  const result: Reads = { checked: 0, wrong: 0, kinds: {}, elsewhere: 0, otherServer: 0, examples: [] }
-  const reads = history.filter(line => line.items && line.outcome === 'ok').sort((a, b) => a.at - b.at)
-  const lists = followLists(history)
+export function checkReads(history: readonly RequestRecord[]): ReadReport {
+  const result: ReadReport = { checked: 0, wrong: 0, kinds: {}, elsewhere: 0, otherServer: 0, examples: [] }
+  const reads = history.filter(request => request.items && request.outcome === 'ok').sort((a, b) => a.at - b.at)
+  const lists = buildListTimelines(history)
   const acknowledged = groupBy(
-    gatherWrites(history)
+    collectWrites(history)
       .filter(({ outcome }) => outcome === 'ok')
       .sort((a, b) => a.endMs - b.endMs),
     ({ list }) => list
   )
-  for (const [list, its] of groupBy(reads, listOf)) {
-    const fates: Fates = lists.get(list) ?? new Map()
-    const expect = expectItems(fates)
+  for (const [list, listReads] of groupBy(reads, getListName)) {
+    const timelines: ListTimelines = lists.get(list) ?? new Map()
+    const getExpectedItems = createExpectedItemsTracker(timelines)
     const writes = acknowledged.get(list) ?? []
-    let before = 0
-    for (const read of its) {
-      while ((writes[before]?.endMs ?? Number.POSITIVE_INFINITY) <= read.at) before += 1
-      const lastWrite = writes[before - 1]?.told
+    let writeCount = 0
+    for (const read of listReads) {
+      while ((writes[writeCount]?.endMs ?? Number.POSITIVE_INFINITY) <= read.at) writeCount += 1
+      const lastWrite = writes[writeCount - 1]?.request
       if (lastWrite) {
         result.checked += 1
         if (read.server !== lastWrite.server) result.otherServer += 1
         if (read.server !== lastWrite.server || read.node !== lastWrite.node) result.elsewhere += 1
       }
-      const wrong = judgeRead(read, fates, expect(read.at))
-      const [first] = wrong
+      const anomalies = findReadAnomalies(read, timelines, getExpectedItems(read.at))
+      const [first] = anomalies
       if (!first) continue
-      const ageMs = findAge(read, wrong, fates)
+      const ageMs = findStalenessMs(read, anomalies, timelines)
       const kind = ageMs === undefined ? first.kind : 'stale'
       result.wrong += 1
       result.kinds[kind] = (result.kinds[kind] ?? 0) + 1
       if (result.examples.length >= 5) continue
-      const seen = wrong.slice(0, 5).map(({ text }) => text)
-      const told = ageMs === undefined ? seen.join(', ') : `stale by ${Math.round(ageMs)} ms (${seen.join(', ')})`
-      result.examples.push(`${read.who} through ${read.server} and ${read.node}: ${told}`)
+      const descriptions = anomalies.slice(0, 5).map(({ text }) => text)
+      const summary =
+        ageMs === undefined ? descriptions.join(', ') : `stale by ${Math.round(ageMs)} ms (${descriptions.join(', ')})`
+      result.examples.push(`${read.who} through ${read.server} and ${read.node}: ${summary}`)
     }
   }
   return result
@@ -64,25 +72,25 @@ export function checkReads(history: readonly Line[]): Reads {
  * The items that may have to be on a list at a time; to be asked for later and later ones. A list that was shopped on for an hour had
  * thousands, of which few are left.
  */
-function expectItems(fates: Fates): (atMs: number) => Iterable<string> {
-  const begunAt = ({ moments }: Fate) => moments[1]?.fromMs ?? Number.POSITIVE_INFINITY
-  const coming = [...fates].sort(([, a], [, b]) => begunAt(b) - begunAt(a))
-  const there = new Map<string, Fate>()
+function createExpectedItemsTracker(timelines: ListTimelines): (atMs: number) => Iterable<string> {
+  const getFirstWriteTime = ({ moments }: ItemTimeline) => moments[1]?.fromMs ?? Number.POSITIVE_INFINITY
+  const upcoming = [...timelines].sort(([, a], [, b]) => getFirstWriteTime(b) - getFirstWriteTime(a))
+  const candidates = new Map<string, ItemTimeline>()
   return atMs => {
-    for (let next = coming.at(-1); next && begunAt(next[1]) <= atMs; next = coming.at(-1)) {
-      there.set(...next)
-      coming.pop()
+    for (let next = upcoming.at(-1); next && getFirstWriteTime(next[1]) <= atMs; next = upcoming.at(-1)) {
+      candidates.set(...next)
+      upcoming.pop()
     }
-    for (const [item, { moments }] of there) {
-      const last = moments.at(-1) as Moment
-      if (last.fromMs < atMs && last.states.every(state => state === null)) there.delete(item)
+    for (const [item, { moments }] of candidates) {
+      const last = moments.at(-1) as ItemMoment
+      if (last.fromMs < atMs && last.states.every(state => state === null)) candidates.delete(item)
     }
-    return there.keys()
+    return candidates.keys()
   }
 }
 
 /** `3 wrong of 120 reads (2 altered, 1 stale)`. */
-export function describeReads({ checked, wrong, kinds }: Reads): string {
+export function describeReads({ checked, wrong, kinds }: ReadReport): string {
   const counts = Object.entries(kinds).map(([kind, count]) => `${count} ${kind}`)
   return `${wrong} wrong of ${checked} reads${wrong > 0 ? ` (${counts.join(', ')})` : ''}`
 }

@@ -1,4 +1,4 @@
-export interface ShareVerdict {
+export interface RequestShareVerdict {
   holds: boolean
   /** "web01 150 of 150.0 ± 34", one per server. */
   evidence: string
@@ -8,10 +8,10 @@ export interface ShareVerdict {
  * Whether the counts are what the weights say, each within four standard deviations of a random choice: wide enough that an
  * honest balancer practically never fails, narrow enough that a wrong weight does.
  */
-export function checkShares(
+export function checkRequestShares(
   counts: Readonly<Record<string, number>>,
   weights: Readonly<Record<string, number>>
-): ShareVerdict {
+): RequestShareVerdict {
   const total = Object.values(counts).reduce((sum, count) => sum + count, 0)
   const weightSum = Object.values(weights).reduce((sum, weight) => sum + weight, 0)
   let holds = total > 0 && Object.keys(counts).every(name => Object.hasOwn(weights, name))

@@ -8,7 +8,7 @@ export function fitSlope(points: readonly Point[]): number {
   const mean = (values: number[]) => values.reduce((sum, value) => sum + value, 0) / values.length
   const meanX = mean(points.map(point => point.x))
   const meanY = mean(points.map(point => point.y))
-  const spread = points.reduce((sum, { x }) => sum + (x - meanX) ** 2, 0)
-  if (!(spread > 0)) throw new Error('a slope needs points at two different places')
-  return points.reduce((sum, { x, y }) => sum + (x - meanX) * (y - meanY), 0) / spread
+  const sumOfSquares = points.reduce((sum, { x }) => sum + (x - meanX) ** 2, 0)
+  if (!(sumOfSquares > 0)) throw new Error('a slope needs points at two different places')
+  return points.reduce((sum, { x, y }) => sum + (x - meanX) * (y - meanY), 0) / sumOfSquares
 }

@@ -1,30 +1,33 @@
-import { isWrite, type Line, listOf } from '../workload/history.ts'
+import { getListName, isWriteAction, type RequestRecord } from '../workload/history.ts'
 import { groupBy } from './group.ts'
-import { gatherWrites } from './writes.ts'
+import { collectWrites } from './writes.ts'
 
-export interface Requests {
+export interface RequestCounts {
   total: number
   ok: number
   failed: number
   unknown: number
 }
 
-export function countRequests(history: readonly Line[]): Requests {
-  const count = (outcome: Line['outcome']) => history.filter(line => line.outcome === outcome).length
+export function countRequests(history: readonly RequestRecord[]): RequestCounts {
+  const count = (outcome: RequestRecord['outcome']) => history.filter(request => request.outcome === outcome).length
   return { total: history.length, ok: count('ok'), failed: count('fail'), unknown: count('unknown') }
 }
 
 /** How many good answers each value of `field` gave, by name. */
-export function countBy(history: readonly Line[], field: 'server' | 'node' | 'balancer'): Record<string, number> {
+export function countSuccessesBy(
+  history: readonly RequestRecord[],
+  field: 'server' | 'node' | 'balancer'
+): Record<string, number> {
   const counts = new Map<string, number>()
-  for (const line of history) {
-    const name = line[field]
-    if (name && line.outcome === 'ok') counts.set(name, (counts.get(name) ?? 0) + 1)
+  for (const request of history) {
+    const name = request[field]
+    if (name && request.outcome === 'ok') counts.set(name, (counts.get(name) ?? 0) + 1)
   }
   return Object.fromEntries([...counts].sort(([a], [b]) => a.localeCompare(b)))
 }
 
-export interface Sessions {
+export interface SessionCounts {
   /** Sessions begun, by signing up or by logging in. */
   logins: number
   /** Logins that a customer was asked for although signed in. */
@@ -33,47 +36,49 @@ export interface Sessions {
   movedBetweenServers: number
 }
 
-export function countSessions(history: readonly Line[]): Sessions {
+export function countSessions(history: readonly RequestRecord[]): SessionCounts {
   const logins = history.filter(
-    line => (line.what === 'login' || line.what === 'signup') && line.outcome === 'ok'
+    request => (request.what === 'login' || request.what === 'signup') && request.outcome === 'ok'
   ).length
   const signedInAt = new Map<string, number>()
-  for (const line of history) {
-    if ((line.what !== 'login' && line.what !== 'signup') || line.outcome !== 'ok') continue
-    const at = line.at + line.ms
-    signedInAt.set(line.who, Math.min(signedInAt.get(line.who) ?? at, at))
+  for (const request of history) {
+    if ((request.what !== 'login' && request.what !== 'signup') || request.outcome !== 'ok') continue
+    const at = request.at + request.ms
+    signedInAt.set(request.who, Math.min(signedInAt.get(request.who) ?? at, at))
   }
   // Whoever was never told to be signed in is rightly asked to.
   const repeatedLogins = history.filter(
-    line => line.loggedOut && (signedInAt.get(line.who) ?? Number.POSITIVE_INFINITY) <= line.at
+    request => request.loggedOut && (signedInAt.get(request.who) ?? Number.POSITIVE_INFINITY) <= request.at
   ).length
   const servers = new Map<string, Set<string>>()
-  for (const line of history) {
-    if (line.who === 'probe' || !line.server || line.outcome !== 'ok') continue
-    servers.set(line.who, (servers.get(line.who) ?? new Set()).add(line.server))
+  for (const request of history) {
+    if (request.who === 'probe' || !request.server || request.outcome !== 'ok') continue
+    servers.set(request.who, (servers.get(request.who) ?? new Set()).add(request.server))
   }
   return { logins, repeatedLogins, movedBetweenServers: [...servers.values()].filter(names => names.size > 1).length }
 }
 
-const acknowledgedWrites = (history: readonly Line[]) => gatherWrites(history).filter(({ outcome }) => outcome === 'ok')
+const getAcknowledgedWrites = (history: readonly RequestRecord[]) =>
+  collectWrites(history).filter(({ outcome }) => outcome === 'ok')
 
-export const countWrites = (history: readonly Line[]): number => acknowledgedWrites(history).length
+export const countAcknowledgedWrites = (history: readonly RequestRecord[]): number =>
+  getAcknowledgedWrites(history).length
 
 /** `120 add, 60 tick, …`: writes that were acknowledged, by what they are. */
-export function describeWrites(history: readonly Line[]): string {
-  const counts = [...groupBy(acknowledgedWrites(history), ({ what }) => what)].map(
-    ([what, all]) => `${all.length} ${what}`
+export function describeWrites(history: readonly RequestRecord[]): string {
+  const counts = [...groupBy(getAcknowledgedWrites(history), ({ what }) => what)].map(
+    ([what, writes]) => `${writes.length} ${what}`
   )
-  const noted = history.filter(line => line.noted).length
-  return `${counts.join(', ') || 'nothing'}${noted > 0 ? ` (${noted} of them done without a signal)` : ''}`
+  const offlineCount = history.filter(request => request.noted).length
+  return `${counts.join(', ') || 'nothing'}${offlineCount > 0 ? ` (${offlineCount} of them done without a signal)` : ''}`
 }
 
 /** Writes of which at least one attempt got no answer that tells whether it was done. */
-export function countUnanswered(history: readonly Line[]): number {
+export function countUnconfirmedWrites(history: readonly RequestRecord[]): number {
   return new Set(
     history
-      .filter(line => line.outcome === 'unknown')
-      .map(line => `${listOf(line)} ${line.operation ?? line.item ?? ''}`)
+      .filter(request => request.outcome === 'unknown')
+      .map(request => `${getListName(request)} ${request.operation ?? request.item ?? ''}`)
   ).size
 }
 
@@ -81,18 +86,21 @@ export function countUnanswered(history: readonly Line[]): number {
  * Lists on which writes were acknowledged to several customers, by several web servers and as many database nodes.
  * @param nodes those that take writes: one of PostgreSQL
  */
-export function countSpreadLists(history: readonly Line[], nodes = 2): { lists: number; spread: number } {
+export function countListsWithSpreadWrites(
+  history: readonly RequestRecord[],
+  minNodes = 2
+): { lists: number; spread: number } {
   const lists = new Map<string, { writers: Set<string>; servers: Set<string>; nodes: Set<string> }>()
-  for (const line of history) {
-    if (!isWrite(line.what) || line.outcome !== 'ok') continue
-    const list = lists.get(listOf(line)) ?? { writers: new Set(), servers: new Set(), nodes: new Set() }
-    lists.set(listOf(line), list)
-    list.writers.add(line.who)
-    if (line.server) list.servers.add(line.server)
-    if (line.node) list.nodes.add(line.node)
+  for (const request of history) {
+    if (!isWriteAction(request.what) || request.outcome !== 'ok') continue
+    const list = lists.get(getListName(request)) ?? { writers: new Set(), servers: new Set(), nodes: new Set() }
+    lists.set(getListName(request), list)
+    list.writers.add(request.who)
+    if (request.server) list.servers.add(request.server)
+    if (request.node) list.nodes.add(request.node)
   }
   const spread = [...lists.values()].filter(
-    list => list.writers.size > 1 && list.servers.size > 1 && list.nodes.size >= nodes
+    list => list.writers.size > 1 && list.servers.size > 1 && list.nodes.size >= minNodes
   )
   return { lists: lists.size, spread: spread.length }
 }
@@ -107,9 +115,9 @@ export function median(values: readonly number[]): number {
 }
 
 /** The smallest of the values that at least `share` of them do not exceed. @throws when there is none */
-export function quantile(values: readonly number[], share: number): number {
+export function quantile(values: readonly number[], fraction: number): number {
   const sorted = values.toSorted((a, b) => a - b)
-  const found = sorted[Math.max(0, Math.ceil(share * sorted.length) - 1)]
+  const found = sorted[Math.max(0, Math.ceil(fraction * sorted.length) - 1)]
   if (found === undefined) throw new Error('quantile of nothing')
   return found
 }

@@ -1,4 +1,4 @@
-export interface Advert {
+export interface VrrpAdvert {
   /** Unix time in milliseconds. */
   at: number
   from: string
@@ -8,7 +8,7 @@ export interface Advert {
 }
 
 /** Reads tcpdump's lines (`-nn -tt -v`, one per packet); lines that are not adverts are passed over. */
-export function readAdverts(lines: readonly string[]): Advert[] {
+export function parseVrrpAdverts(lines: readonly string[]): VrrpAdvert[] {
   return lines.flatMap(line => {
     const at = /^(\d+\.\d+)/.exec(line)?.[1]
     const advert = /([\d.]+) > 224\.0\.0\.18: .*VRRPv(\d), Advertisement, .*vrid (\d+), prio (\d+)/.exec(line)

@@ -9,12 +9,12 @@ export interface Fault {
   heal(lab: Lab): Promise<void>
   isHealed(lab: Lab): Promise<boolean>
   /** Where its effect is not plain to see: asked after the heal, what shows that it struck. Undefined: nothing does. */
-  effect?(lab: Lab): Promise<string | undefined>
+  describeEffect?(lab: Lab): Promise<string | undefined>
 }
 
-export type FaultKind = (...hosts: Host[]) => Fault
+export type FaultFactory = (...hosts: Host[]) => Fault
 
-export const areHealthy = async (lab: Lab, hosts: readonly Host[]) => {
+export const areHostsHealthy = async (lab: Lab, hosts: readonly Host[]) => {
   for (const host of hosts) if (!(await lab.isHealthy(host))) return false
   return true
 }

@@ -1,15 +1,15 @@
 import type { Lab } from '../runner/lab.ts'
 import type { Host } from '../runner/network.ts'
-import { areHealthy, type Fault } from './fault.ts'
+import { areHostsHealthy, type Fault } from './fault.ts'
 
 /** As when a machine takes its clock, which is in UTC, for local time. */
-const AHEAD_MS = 2 * 60 * 60_000
+const CLOCK_OFFSET_MS = 2 * 60 * 60_000
 
 const setClock = (lab: Lab, host: Host, aheadMs: number) =>
   lab.exec(host, ['node', '/lab/workload/set-clock.ts', String(aheadMs)])
 
 /** How far the web server's clock is ahead of this computer's, which is the lab's. Milliseconds. */
-async function readAhead(lab: Lab, host: Host): Promise<number> {
+async function readClockOffsetMs(lab: Lab, host: Host): Promise<number> {
   const { body } = await lab.get('/whoami', { host: `${lab.address(host)}:5000` })
   return Date.parse((JSON.parse(body) as { time: string }).time) - Date.now()
 }
@@ -18,17 +18,17 @@ async function readAhead(lab: Lab, host: Host): Promise<number> {
 export const jumpClock = (...hosts: [Host, ...Host[]]): Fault => {
   let aheadMs: number[] = []
   return {
-    name: `clock of ${hosts.join(' and ')} ${AHEAD_MS / 3_600_000} h ahead`,
+    name: `clock of ${hosts.join(' and ')} ${CLOCK_OFFSET_MS / 3_600_000} h ahead`,
     inject: async lab => {
-      for (const host of hosts) await setClock(lab, host, AHEAD_MS)
-      aheadMs = await Promise.all(hosts.map(host => readAhead(lab, host)))
+      for (const host of hosts) await setClock(lab, host, CLOCK_OFFSET_MS)
+      aheadMs = await Promise.all(hosts.map(host => readClockOffsetMs(lab, host)))
     },
     heal: async lab => {
       for (const host of hosts) await setClock(lab, host, 0)
     },
-    isHealed: lab => areHealthy(lab, hosts),
-    effect: async () =>
-      aheadMs.length > 0 && aheadMs.every(ms => ms > AHEAD_MS / 2)
+    isHealed: lab => areHostsHealthy(lab, hosts),
+    describeEffect: async () =>
+      aheadMs.length > 0 && aheadMs.every(ms => ms > CLOCK_OFFSET_MS / 2)
         ? `ahead by ${aheadMs.map(ms => `${Math.round(ms / 1000)} s`).join(', ')}`
         : undefined
   }

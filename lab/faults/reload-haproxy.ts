@@ -1,11 +1,11 @@
 import type { Host } from '../runner/network.ts'
-import { areHealthy, type Fault } from './fault.ts'
+import { areHostsHealthy, type Fault } from './fault.ts'
 
-const TIMES = 10
+const RELOAD_COUNT = 10
 
 /** Reloads it, and counts the processes that took over from one another. */
-const RELOAD = `
-  for time in $(seq ${TIMES}); do
+const RELOAD_SCRIPT = `
+  for time in $(seq ${RELOAD_COUNT}); do
     old=$(cat /run/haproxy.pid)
     service haproxy reload >/dev/null || exit 1
     [ "$(cat /run/haproxy.pid)" = "$old" ] || echo $time
@@ -16,16 +16,16 @@ const RELOAD = `
 export const reloadHaproxy = (...hosts: [Host, ...Host[]]): Fault => {
   let counts: number[] = []
   return {
-    name: `HAProxy reloaded ${TIMES} times on ${hosts.join(' and ')}`,
+    name: `HAProxy reloaded ${RELOAD_COUNT} times on ${hosts.join(' and ')}`,
     inject: async lab => {
-      const said = await Promise.all(hosts.map(host => lab.exec(host, ['sh', '-c', RELOAD])))
-      counts = said.map(text => text.split('\n').filter(Boolean).length)
+      const outputs = await Promise.all(hosts.map(host => lab.exec(host, ['sh', '-c', RELOAD_SCRIPT])))
+      counts = outputs.map(text => text.split('\n').filter(Boolean).length)
     },
     heal: async () => undefined,
-    isHealed: lab => areHealthy(lab, hosts),
-    effect: async () =>
-      counts.length > 0 && counts.every(count => count === TIMES)
-        ? `${TIMES} times another process took over`
+    isHealed: lab => areHostsHealthy(lab, hosts),
+    describeEffect: async () =>
+      counts.length > 0 && counts.every(count => count === RELOAD_COUNT)
+        ? `${RELOAD_COUNT} times another process took over`
         : undefined
   }
 }

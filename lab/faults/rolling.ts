@@ -1,16 +1,16 @@
-import { docker } from '../runner/docker.ts'
-import { areHealthy, type FaultKind } from './fault.ts'
+import { runDocker } from '../runner/docker.ts'
+import { areHostsHealthy, type FaultFactory } from './fault.ts'
 
 /** A deployment, or an upgrade: each host is stopped in order, started, and awaited before the next one's turn. */
-export const rolling: FaultKind = (...hosts) => ({
+export const restartHostsInTurn: FaultFactory = (...hosts) => ({
   name: `rolling restart of ${hosts.join(' and ')}`,
   inject: async lab => {
     for (const host of hosts) {
-      await docker(['stop', '--time', '20', lab.container(host)], { timeoutMs: 60_000 })
-      await docker(['start', lab.container(host)])
+      await runDocker(['stop', '--time', '20', lab.container(host)], { timeoutMs: 60_000 })
+      await runDocker(['start', lab.container(host)])
       await lab.waitUntilHealthy(host)
     }
   },
-  heal: async lab => void (await docker(['start', ...hosts.map(host => lab.container(host))])),
-  isHealed: lab => areHealthy(lab, hosts)
+  heal: async lab => void (await runDocker(['start', ...hosts.map(host => lab.container(host))])),
+  isHealed: lab => areHostsHealthy(lab, hosts)
 })

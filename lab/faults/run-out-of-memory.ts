@@ -1,21 +1,22 @@
 import type { Host } from '../runner/network.ts'
-import { areHealthy, type Fault } from './fault.ts'
+import { areHostsHealthy, type Fault } from './fault.ts'
 
 /**
  * The kernel, short of memory, ends the process that has most of it: MariaDB's server, or one of PostgreSQL's, which then ends all
  * sessions and recovers. Nobody heals it but the hosts themselves.
  */
 export const runOutOfMemory = (...hosts: [Host, ...Host[]]): Fault => {
-  let chosen: string[] = []
+  let killedProcesses: string[] = []
   return {
     name: `the largest process of ${hosts.join(' and ')} ended for want of memory`,
     inject: async lab => {
-      const largest =
+      const killLargestScript =
         'set -- $(ps -eo pid=,rss=,comm= --sort=-rss | head -n 1) && kill -KILL $1 && echo "$3, $(($2 / 1024)) MB"'
-      chosen = await Promise.all(hosts.map(host => lab.exec(host, ['sh', '-c', largest])))
+      killedProcesses = await Promise.all(hosts.map(host => lab.exec(host, ['sh', '-c', killLargestScript])))
     },
     heal: async () => undefined,
-    isHealed: lab => areHealthy(lab, hosts),
-    effect: async () => (chosen.length > 0 ? `it was ${chosen.map(text => text.trim()).join('; ')}` : undefined)
+    isHealed: lab => areHostsHealthy(lab, hosts),
+    describeEffect: async () =>
+      killedProcesses.length > 0 ? `it was ${killedProcesses.map(text => text.trim()).join('; ')}` : undefined
   }
 }

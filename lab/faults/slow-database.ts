@@ -1,9 +1,9 @@
-import { endSessionsOfPostgres, isPostgres } from '../probes/postgres.ts'
+import { isPostgresHost, terminatePostgresSessions } from '../probes/postgres.ts'
 import type { Lab } from '../runner/lab.ts'
 import type { Host } from '../runner/network.ts'
-import { STATE_REACHED } from '../runner/timeouts.ts'
-import { waitFor } from '../runner/waiting.ts'
-import { areHealthy, type Fault } from './fault.ts'
+import { STATE_TIMEOUT_MS } from '../runner/timeouts.ts'
+import { pollUntil } from '../runner/waiting.ts'
+import { areHostsHealthy, type Fault } from './fault.ts'
 
 const DELAY_MS = 2_000
 const BALANCERS = ['haproxy03', 'haproxy04'] as const
@@ -15,26 +15,30 @@ const PORTS = { mariadb: [3307, 3306], postgres: [5433, 5432] } as const
  * and logins are as quick as ever. A relay on the node does it. MariaDB's connections are led through it by the balancers'
  * administration socket; PostgreSQL's, as pgpool cannot be told another port, by the host's own packet filter.
  */
-export const slowDatabase = (...hosts: [Host, ...Host[]]): Fault => ({
+export const delayDatabaseStatements = (...hosts: [Host, ...Host[]]): Fault => ({
   name: `statements on ${hosts.join(' and ')} delayed ${DELAY_MS / 1000} s`,
   inject: async lab => {
     for (const host of hosts) {
-      const [port, target] = PORTS[isPostgres(host) ? 'postgres' : 'mariadb']
+      const [port, target] = PORTS[isPostgresHost(host) ? 'postgres' : 'mariadb']
       await lab.exec(host, ['rm', '-f', '/run/lab/slow-relay'])
-      const relay = lab.spawnIn(host, ['slow-relay', String(port), String(target), String(DELAY_MS)])
+      const relay = lab.spawnOnHost(host, ['slow-relay', String(port), String(target), String(DELAY_MS)])
       relay.on('error', () => undefined)
-      await waitFor(`the relay on ${host}`, STATE_REACHED, async () => (await countDelayed(lab, host)) !== undefined)
-      await lead(lab, host, true)
+      await pollUntil(
+        `the relay on ${host}`,
+        STATE_TIMEOUT_MS,
+        async () => (await countDelayed(lab, host)) !== undefined
+      )
+      await routeConnections(lab, host, true)
     }
   },
   heal: async lab => {
     for (const host of hosts) {
-      await lead(lab, host, false)
+      await routeConnections(lab, host, false)
       await lab.exec(host, ['pkill', '-f', '^/usr/bin/perl.*slow-relay']).catch(() => '')
     }
   },
-  isHealed: lab => areHealthy(lab, hosts),
-  effect: async lab => {
+  isHealed: lab => areHostsHealthy(lab, hosts),
+  describeEffect: async lab => {
     const counts = await Promise.all(hosts.map(host => countDelayed(lab, host)))
     return counts.every(Boolean) ? `statements delayed: ${counts.join(', ')}` : undefined
   }
@@ -47,8 +51,8 @@ async function countDelayed(lab: Lab, host: Host): Promise<number | undefined> {
 }
 
 /** New connections to the node go through the relay, or past it; those that are open are ended. */
-async function lead(lab: Lab, host: Host, throughRelay: boolean): Promise<void> {
-  if (isPostgres(host)) {
+async function routeConnections(lab: Lab, host: Host, throughRelay: boolean): Promise<void> {
+  if (isPostgresHost(host)) {
     const [port, target] = PORTS.postgres
     await lab.exec(host, ['nft', 'delete', 'table', 'ip', 'slow']).catch(() => '')
     if (throughRelay) {
@@ -56,11 +60,11 @@ async function lead(lab: Lab, host: Host, throughRelay: boolean): Promise<void> 
       const rule = `add rule ip slow in tcp dport ${target} redirect to :${port}`
       await lab.exec(host, ['nft', `add table ip slow; ${chain}; ${rule}`])
     }
-    return endSessionsOfPostgres(lab, host)
+    return terminatePostgresSessions(lab, host)
   }
   const port = PORTS.mariadb[throughRelay ? 0 : 1]
   const server = `galera_cluster_backend/${host}`
-  for (const balancer of BALANCERS.filter(each => lab.hosts.includes(each))) {
+  for (const balancer of BALANCERS.filter(candidate => lab.hosts.includes(candidate))) {
     await lab.exec(balancer, ['haproxy-admin', `set server ${server} addr ${lab.address(host)} port ${port}`])
     await lab.exec(balancer, ['haproxy-admin', `shutdown sessions server ${server}`])
   }

@@ -1,5 +1,5 @@
 import type { Host } from '../runner/network.ts'
-import { areHealthy, type Fault } from './fault.ts'
+import { areHostsHealthy, type Fault } from './fault.ts'
 
 /** The HAProxy service alone is stopped, as in the report's experiments 2 and 4; the host and its Keepalived go on. */
 export const stopHaproxy = (host: Host): Fault => ({
@@ -12,5 +12,5 @@ export const stopHaproxy = (host: Host): Fault => ({
     )
     if (!isRunning) await lab.exec(host, ['service', 'haproxy', 'start'])
   },
-  isHealed: lab => areHealthy(lab, [host])
+  isHealed: lab => areHostsHealthy(lab, [host])
 })

@@ -1,5 +1,5 @@
 import type { Host } from '../runner/network.ts'
-import { areHealthy, type Fault } from './fault.ts'
+import { areHostsHealthy, type Fault } from './fault.ts'
 
 /** Keepalived alone is stopped, in order; HAProxy goes on serving whoever is still connected. */
 export const stopKeepalived = (host: Host): Fault => ({
@@ -8,5 +8,5 @@ export const stopKeepalived = (host: Host): Fault => ({
   inject: async lab =>
     void (await lab.exec(host, ['sh', '-c', 'touch /run/no-keepalived && kill -TERM $(cat /run/keepalived.pid)'])),
   heal: async lab => void (await lab.exec(host, ['rm', '-f', '/run/no-keepalived'])),
-  isHealed: lab => areHealthy(lab, [host])
+  isHealed: lab => areHostsHealthy(lab, [host])
 })

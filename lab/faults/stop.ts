@@ -1,11 +1,11 @@
-import { docker } from '../runner/docker.ts'
-import { areHealthy, type FaultKind } from './fault.ts'
+import { runDocker } from '../runner/docker.ts'
+import { areHostsHealthy, type FaultFactory } from './fault.ts'
 
 /** A stop in order: the hosts are told to end and given 20 s. */
-export const stop: FaultKind = (...hosts) => ({
+export const stopHosts: FaultFactory = (...hosts) => ({
   name: `stop of ${hosts.join(' and ')}`,
   inject: async lab =>
-    void (await docker(['stop', '--time', '20', ...hosts.map(host => lab.container(host))], { timeoutMs: 60_000 })),
-  heal: async lab => void (await docker(['start', ...hosts.map(host => lab.container(host))])),
-  isHealed: lab => areHealthy(lab, hosts)
+    void (await runDocker(['stop', '--time', '20', ...hosts.map(host => lab.container(host))], { timeoutMs: 60_000 })),
+  heal: async lab => void (await runDocker(['start', ...hosts.map(host => lab.container(host))])),
+  isHealed: lab => areHostsHealthy(lab, hosts)
 })

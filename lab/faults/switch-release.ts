@@ -1,9 +1,9 @@
 import type { Lab } from '../runner/lab.ts'
 import type { Host } from '../runner/network.ts'
-import { areHealthy, type Fault } from './fault.ts'
-import { rolling } from './rolling.ts'
+import { areHostsHealthy, type Fault } from './fault.ts'
+import { restartHostsInTurn } from './rolling.ts'
 
-const readCurrent = async (lab: Lab, host: Host) =>
+const readCurrentRelease = async (lab: Lab, host: Host) =>
   (await lab.exec(host, ['sh', '-c', 'basename "$(readlink /srv/web/current)"'])).trim()
 
 /**
@@ -12,19 +12,19 @@ const readCurrent = async (lab: Lab, host: Host) =>
  */
 export function switchRelease(release: string, ...hosts: [Host, ...Host[]]): Fault {
   const [first] = hosts
-  let before: string | undefined
+  let previousRelease: string | undefined
   return {
     name: `release ${release} written once, ${hosts.join(' and ')} started again by turns`,
     inject: async lab => {
-      before = await readCurrent(lab, first)
+      previousRelease = await readCurrentRelease(lab, first)
       await lab.exec(first, ['deploy', release])
-      await rolling(...hosts).inject(lab)
+      await restartHostsInTurn(...hosts).inject(lab)
     },
     heal: async lab => {
-      if (before === undefined || before === (await readCurrent(lab, first))) return
-      await lab.exec(first, ['switch-release', before])
-      await rolling(...hosts).inject(lab)
+      if (previousRelease === undefined || previousRelease === (await readCurrentRelease(lab, first))) return
+      await lab.exec(first, ['switch-release', previousRelease])
+      await restartHostsInTurn(...hosts).inject(lab)
     },
-    isHealed: lab => areHealthy(lab, hosts)
+    isHealed: lab => areHostsHealthy(lab, hosts)
   }
 }

@@ -3,14 +3,14 @@ import { once } from 'node:events'
 import { createWriteStream } from 'node:fs'
 import { basename, dirname } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { docker } from '../runner/docker.ts'
+import { runDocker } from '../runner/docker.ts'
 import type { Lab } from '../runner/lab.ts'
 import type { Host } from '../runner/network.ts'
-import { CAPTURE_ENDED, CAPTURE_STARTED } from '../runner/timeouts.ts'
-import { within } from '../runner/waiting.ts'
+import { CAPTURE_END_TIMEOUT_MS, CAPTURE_START_TIMEOUT_MS } from '../runner/timeouts.ts'
+import { awaitWithTimeout } from '../runner/waiting.ts'
 
 /** Packets that are being written to a file, for Wireshark and for a scenario's claims. */
-export interface Capture {
+export interface PacketCapture {
   /** Ends it, and gives each packet as a line of tcpdump's text. */
   read: () => Promise<string[]>
   /** Ends it. What has ended stays so. */
@@ -21,11 +21,11 @@ export interface Capture {
  * Captures the packets that `host` sees and `filter` (pcap's language) lets pass, into `file`.
  * @throws Error when tcpdump does not listen in time
  */
-export async function startCapture(lab: Lab, host: Host, file: string, filter: string): Promise<Capture> {
+export async function startPacketCapture(lab: Lab, host: Host, file: string, filter: string): Promise<PacketCapture> {
   const container = `${lab.project}-capture-${basename(file, '.pcap')}`
   const tcpdump = ['--entrypoint', 'tcpdump', 'carrinho-client']
   // One that an earlier run left behind holds the name.
-  await docker(['rm', '--force', container]).catch(() => '')
+  await runDocker(['rm', '--force', container]).catch(() => '')
   const child = spawn(
     'docker',
     [
@@ -41,10 +41,10 @@ export async function startCapture(lab: Lab, host: Host, file: string, filter: s
   })
   const ended = once(out, 'close')
   const end = async () => {
-    await docker(['kill', '--signal', 'INT', container]).catch(() => undefined)
-    await within(CAPTURE_ENDED, ended)
+    await runDocker(['kill', '--signal', 'INT', container]).catch(() => undefined)
+    await awaitWithTimeout(CAPTURE_END_TIMEOUT_MS, ended)
   }
-  if (!(await within(CAPTURE_STARTED, listening))) {
+  if (!(await awaitWithTimeout(CAPTURE_START_TIMEOUT_MS, listening))) {
     await end()
     throw new Error(`the capture on ${host} did not start`)
   }
@@ -53,7 +53,7 @@ export async function startCapture(lab: Lab, host: Host, file: string, filter: s
     await sleep(500)
     await end()
     const mount = ['--volume', `${dirname(file)}:/capture:ro`]
-    const text = await docker([
+    const text = await runDocker([
       ...['run', '--rm', ...mount, ...tcpdump, '-nn', '-tt', '-r', `/capture/${basename(file)}`, '-v', '-A']
     ])
     // A packet's details and content follow on lines of their own.

@@ -2,32 +2,32 @@ import type { ChildProcess } from 'node:child_process'
 import { createInterface } from 'node:readline'
 import type { Readable } from 'node:stream'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { checkFiles, type FileLedger, type Found } from '../checker/files.ts'
-import { ifReached, type Stage } from '../runner/context.ts'
-import { LOOK_EVERY_MS } from '../runner/lab.ts'
+import { checkFileLedger, type FileHashes, type FileLedger } from '../checker/files.ts'
+import { orUndefined, type ScenarioContext } from '../runner/context.ts'
+import { HOST_POLL_INTERVAL_MS } from '../runner/lab.ts'
 import type { Host } from '../runner/network.ts'
-import { STATE_REACHED, STORAGE_EMPTIED, WORKLOAD_END } from '../runner/timeouts.ts'
-import { within } from '../runner/waiting.ts'
-import type { PicturesOptions } from '../workload/pictures.ts'
-import type { FileLine, StorageOptions } from '../workload/storage.ts'
+import { STATE_TIMEOUT_MS, STORAGE_CLEANUP_TIMEOUT_MS, WORKLOAD_END_TIMEOUT_MS } from '../runner/timeouts.ts'
+import { awaitWithTimeout } from '../runner/waiting.ts'
+import type { PictureWorkloadOptions } from '../workload/pictures.ts'
+import type { FileOperationRecord, StorageWorkloadOptions } from '../workload/storage.ts'
 
 export const STORAGE_HOSTS = ['gluster01', 'gluster02', 'gluster03'] as const
 export const WEB_HOSTS = ['web01', 'web02'] as const
 /** Volumes by what they are called here, and where web servers have them. */
 const VOLUMES = { replica: 'web', arbiter: 'arbiter' } as const
-export type Volume = keyof typeof VOLUMES
+export type GlusterVolume = keyof typeof VOLUMES
 
 /** Rhythm of each writer and each reader. */
-const EVERY_MS = 50
-const BEGINS_AGAIN_AFTER_MS = 300
+const FILE_INTERVAL_MS = 50
+const WORKER_RESTART_DELAY_MS = 300
 /** So that a reader that began anew has something to read. */
-const TOLD_AGAIN = 200
+const REPLAYED_MESSAGES = 200
 
 /** Files being written and read through both web servers, and how they are looked at in the end. */
-export interface FileWork {
-  lines: FileLine[]
+export interface FileWorkload {
+  operations: FileOperationRecord[]
   /** Nothing is written and read until it returns. */
-  rest<T>(meanwhile: () => Promise<T>): Promise<T>
+  whilePaused<T>(action: () => Promise<T>): Promise<T>
   /** Returns when all of them have done what they were at. */
   end(): Promise<void>
   /** Reads every file that is there through each web server, and compares with what was written. Call it after `end`. */
@@ -38,154 +38,166 @@ export interface FileWork {
  * On each web server a writer and a reader, 50 ms apart: each reads what the other server's writer was told is there, at once
  * and again later.
  */
-export function startFiles(stage: Stage, storage: Volume): FileWork {
-  return startIn(stage, storage, `/srv/${VOLUMES[storage]}/measured`)
+export function startGlusterWorkload(context: ScenarioContext, storage: GlusterVolume): FileWorkload {
+  return startFileWorkload(context, storage, `/srv/${VOLUMES[storage]}/measured`)
 }
 
 /** The same on the NFS server: through the web servers' mounts where the kernel has NFS, and otherwise through libnfs. */
-export function startNfsFiles(stage: Stage, isMounted: boolean): FileWork {
-  return startIn(stage, 'nfs', isMounted ? '/srv/nfs' : `nfs://${stage.lab.address('nfs01')}/export`)
+export function startNfsWorkload(context: ScenarioContext, isMounted: boolean): FileWorkload {
+  return startFileWorkload(context, 'nfs', isMounted ? '/srv/nfs' : `nfs://${context.lab.address('nfs01')}/export`)
 }
 
-export async function isNfsMounted(stage: Stage): Promise<boolean> {
+export async function isNfsMounted(context: ScenarioContext): Promise<boolean> {
   for (const host of WEB_HOSTS) {
-    const isThere = await stage.lab.exec(host, ['grep', '-c', ' /srv/nfs nfs4 ', '/proc/mounts']).catch(() => '')
-    if (isThere === '') return false
+    const matches = await context.lab.exec(host, ['grep', '-c', ' /srv/nfs nfs4 ', '/proc/mounts']).catch(() => '')
+    if (matches === '') return false
   }
   return true
 }
 
-function startIn(stage: Stage, storage: Volume | 'nfs', where: string): FileWork {
-  const lines: FileLine[] = []
+function startFileWorkload(context: ScenarioContext, storage: GlusterVolume | 'nfs', where: string): FileWorkload {
+  const operations: FileOperationRecord[] = []
   const workers: ReturnType<typeof startWorker>[] = WEB_HOSTS.map((host, index) =>
-    startWorker(stage, host, 'storage', { storage, host, where, everyMs: EVERY_MS }, line => {
-      lines.push(line)
-      if (line.what === 'write' && line.outcome === 'ok') workers[1 - index]?.tell({ name: line.name })
+    startWorker(context, host, 'storage', { storage, host, where, everyMs: FILE_INTERVAL_MS }, operation => {
+      operations.push(operation)
+      if (operation.what === 'write' && operation.outcome === 'ok') workers[1 - index]?.send({ name: operation.name })
     })
   )
   const end = async () => void (await Promise.all(workers.map(worker => worker.end())))
-  stage.undoAtEnd(`files on ${storage}`, end)
-  const tellAll = (what: unknown) => workers.map(worker => worker.tell(what))
+  context.addCleanup(`files on ${storage}`, end)
+  const broadcast = (message: unknown) => workers.map(worker => worker.send(message))
   return {
-    lines,
-    async rest(meanwhile) {
-      tellAll({ rests: true })
+    operations,
+    async whilePaused(action) {
+      broadcast({ rests: true })
       try {
-        return await meanwhile()
+        return await action()
       } finally {
-        tellAll({ rests: false })
+        broadcast({ rests: false })
       }
     },
     end,
     async check() {
-      const found = await Promise.all(WEB_HOSTS.map(async host => [host, await readAll(stage, host, where)] as const))
-      return checkFiles(lines, new Map(found))
+      const hashesByHost = await Promise.all(
+        WEB_HOSTS.map(async host => [host, await readFileHashes(context, host, where)] as const)
+      )
+      return checkFileLedger(operations, new Map(hashesByHost))
     }
   }
 }
 
 /** Between two pictures of the customer who sends them. */
-const PICTURE_EVERY_MS = 400
+const PICTURE_INTERVAL_MS = 400
 
 /** A customer sends pictures through the site, and looks at each through either web server. */
-export function startPictures(stage: Stage): Omit<FileWork, 'rest'> {
-  const lines: FileLine[] = []
-  const servers = Object.fromEntries(WEB_HOSTS.map(host => [host, `http://${stage.lab.address(host)}:5000`]))
-  const options: PicturesOptions = { site: stage.lab.site, run: stage.run, servers, everyMs: PICTURE_EVERY_MS }
-  const { end } = startWorker(stage, 'client', 'pictures', options, line => lines.push(line))
-  stage.undoAtEnd('pictures', end)
+export function startPictureWorkload(context: ScenarioContext): Omit<FileWorkload, 'whilePaused'> {
+  const operations: FileOperationRecord[] = []
+  const servers = Object.fromEntries(WEB_HOSTS.map(host => [host, `http://${context.lab.address(host)}:5000`]))
+  const options: PictureWorkloadOptions = {
+    site: context.lab.site,
+    run: context.runId,
+    servers,
+    everyMs: PICTURE_INTERVAL_MS
+  }
+  const { end } = startWorker(context, 'client', 'pictures', options, operation => operations.push(operation))
+  context.addCleanup('pictures', end)
   return {
-    lines,
+    operations,
     end,
     async check() {
-      const looks = lines.filter(line => line.what === 'final' && (line.outcome === 'ok' || line.outcome === 'wrong'))
-      const found = WEB_HOSTS.map(host => {
-        const here = looks.filter(line => line.host === host)
-        return [host, new Map(here.map(({ name = '', outcome }) => [name, outcome === 'ok' ? name : outcome]))] as const
+      const finalReads = operations.filter(
+        operation => operation.what === 'final' && (operation.outcome === 'ok' || operation.outcome === 'wrong')
+      )
+      const hashesByHost = WEB_HOSTS.map(host => {
+        const hostReads = finalReads.filter(operation => operation.host === host)
+        return [
+          host,
+          new Map(hostReads.map(({ name = '', outcome }) => [name, outcome === 'ok' ? name : outcome]))
+        ] as const
       })
-      return checkFiles(lines, new Map(found))
+      return checkFileLedger(operations, new Map(hashesByHost))
     }
   }
 }
 
 /** A page's style sheet, read through the site as browsers do. */
-export function startAssets(stage: Stage): Pick<FileWork, 'lines' | 'end'> {
-  const lines: FileLine[] = []
-  const options = { storage: 'site', host: 'client', where: stage.lab.site, everyMs: EVERY_MS }
-  const { end } = startWorker(stage, 'client', 'storage', options, line => lines.push(line))
-  stage.undoAtEnd('assets', end)
-  return { lines, end }
+export function startAssetWorkload(context: ScenarioContext): Pick<FileWorkload, 'operations' | 'end'> {
+  const operations: FileOperationRecord[] = []
+  const options = { storage: 'site', host: 'client', where: context.lab.site, everyMs: FILE_INTERVAL_MS }
+  const { end } = startWorker(context, 'client', 'storage', options, operation => operations.push(operation))
+  context.addCleanup('assets', end)
+  return { operations, end }
 }
 
 /** Begins anew when its host is started again, as in a deployment. */
 function startWorker(
-  stage: Stage,
+  context: ScenarioContext,
   host: Host,
-  program: 'storage' | 'pictures',
-  options: StorageOptions | PicturesOptions,
-  onLine: (line: FileLine) => void
+  script: 'storage' | 'pictures',
+  options: StorageWorkloadOptions | PictureWorkloadOptions,
+  onOperation: (operation: FileOperationRecord) => void
 ) {
-  const told: string[] = []
-  let isOver = false
-  let complaints = ''
+  const sentMessages: string[] = []
+  let isStopped = false
+  let stderr = ''
   let child: ChildProcess
   const start = () => {
-    child = stage.lab.spawnIn(host, ['node', `/lab/workload/${program}.ts`, JSON.stringify(options)], 'nobody')
+    child = context.lab.spawnOnHost(host, ['node', `/lab/workload/${script}.ts`, JSON.stringify(options)], 'nobody')
     child.stderr?.on('data', chunk => {
-      complaints += chunk
+      stderr += chunk
     })
     child.stdin?.on('error', () => undefined)
-    child.stdin?.write(told.slice(-TOLD_AGAIN).join(''))
+    child.stdin?.write(sentMessages.slice(-REPLAYED_MESSAGES).join(''))
     createInterface({ input: child.stdout as Readable }).on('line', text => {
-      const line = readLine(text)
-      if (!line) return
-      stage.files.push(line)
-      onLine(line)
+      const operation = parseFileOperation(text)
+      if (!operation) return
+      context.files.push(operation)
+      onOperation(operation)
     })
   }
   const ended = (async () => {
     for (;;) {
       start()
       const code = await new Promise<number | null>(resolve => child.on('close', resolve))
-      if (isOver) return code
-      await sleep(BEGINS_AGAIN_AFTER_MS)
-      if (isOver) return 0
+      if (isStopped) return code
+      await sleep(WORKER_RESTART_DELAY_MS)
+      if (isStopped) return 0
     }
   })()
   return {
-    tell(what: unknown) {
-      const text = `${JSON.stringify(what)}\n`
-      told.push(text)
+    send(message: unknown) {
+      const text = `${JSON.stringify(message)}\n`
+      sentMessages.push(text)
       if (child.stdin?.writable) child.stdin.write(text)
     },
     async end() {
-      if (isOver) return
-      isOver = true
+      if (isStopped) return
+      isStopped = true
       child.stdin?.end()
-      const code = await within(WORKLOAD_END, ended)
+      const code = await awaitWithTimeout(WORKLOAD_END_TIMEOUT_MS, ended)
       if (code === undefined) child.kill('SIGKILL')
-      if (code !== 0) throw new Error(`files through ${host}: ${complaints.trim().slice(-500) || (code ?? 'too slow')}`)
+      if (code !== 0) throw new Error(`files through ${host}: ${stderr.trim().slice(-500) || (code ?? 'too slow')}`)
     }
   }
 }
 
 /** Undefined for what was cut off in the middle, because its host went away. */
-function readLine(text: string): FileLine | undefined {
+function parseFileOperation(text: string): FileOperationRecord | undefined {
   try {
-    return JSON.parse(text) as FileLine
+    return JSON.parse(text) as FileOperationRecord
   } catch {
     return undefined
   }
 }
 
 /** As the application: an NFS server takes root for nobody in particular. */
-export const AS_NOBODY = ['setpriv', '--reuid=nobody', '--regid=nogroup', '--clear-groups']
+export const RUN_AS_NOBODY_ARGS = ['setpriv', '--reuid=nobody', '--regid=nogroup', '--clear-groups']
 
 /**
  * Each command until it ends well, or the listing fails: a server that has just started may refuse to open a file, and the hash of
  * what did not come is not that of other bytes.
  */
-const nfsListing = (where: string) => `set -e
+const buildNfsListingScript = (where: string) => `set -e
   whole=$(mktemp)
   again() { for n in 1 2 3 4 5 6 7 8 9 10; do "$@" >"$whole" && return; sleep 1; done; return 1; }
   again nfs-ls '${where}?version=4'
@@ -197,13 +209,15 @@ const nfsListing = (where: string) => `set -e
   rm "$whole"`
 
 /** Each file's name and the hash of its content, as the host has them. Those that were still being written begin with a dot. */
-async function readAll(stage: Stage, host: Host, where: string): Promise<Found> {
+async function readFileHashes(context: ScenarioContext, host: Host, where: string): Promise<FileHashes> {
   const command = where.startsWith('nfs:')
-    ? nfsListing(where)
+    ? buildNfsListingScript(where)
     : `cd ${where} && find . -maxdepth 1 -type f -regex '\\./[0-9a-f]*' -printf '%P\\0' | xargs -0r -n 100 -P 4 sha256sum`
-  const out = await stage.lab.exec(host, [...AS_NOBODY, 'sh', '-c', command], { timeoutMs: 5 * STATE_REACHED })
+  const output = await context.lab.exec(host, [...RUN_AS_NOBODY_ARGS, 'sh', '-c', command], {
+    timeoutMs: 5 * STATE_TIMEOUT_MS
+  })
   return new Map(
-    out
+    output
       .split('\n')
       .filter(Boolean)
       .map(line => line.split(/\s+/) as [string, string])
@@ -212,51 +226,60 @@ async function readAll(stage: Stage, host: Host, where: string): Promise<Found> 
 }
 
 /** What was written in earlier runs goes: the folders hold this run's files alone. */
-export async function emptyMeasured(stage: Stage): Promise<void> {
+export async function deleteWorkloadFiles(context: ScenarioContext): Promise<void> {
   const volumes = Object.values(VOLUMES).map(volume => `/srv/${volume}/measured`)
   const empty = (host: Host, folders: string[]) =>
-    stage.lab.exec(host, ['find', ...folders, '-mindepth', '1', '-delete'], { timeoutMs: STORAGE_EMPTIED })
+    context.lab.exec(host, ['find', ...folders, '-mindepth', '1', '-delete'], { timeoutMs: STORAGE_CLEANUP_TIMEOUT_MS })
   await Promise.all([empty('web01', volumes), empty('nfs01', ['/export'])])
 }
 
 /** Entries that a brick has and another still lacks, of all the bricks; undefined when not all of them say so. */
-export async function countUnhealed(stage: Stage, storage: Volume): Promise<number | undefined> {
-  const asked = await findAnswering(stage)
-  if (!asked) return undefined
-  const ask = async (...what: string[]) => {
-    const out = await stage.lab.exec(asked, ['gluster', 'volume', 'heal', VOLUMES[storage], ...what]).catch(() => '')
-    const counts = [...out.matchAll(/Number of entries: (\d+)$/gm)].map(([, count]) => Number(count))
+export async function countUnhealedEntries(
+  context: ScenarioContext,
+  storage: GlusterVolume
+): Promise<number | undefined> {
+  const healthyHost = await findHealthyStorageHost(context)
+  if (!healthyHost) return undefined
+  const countEntries = async (...args: string[]) => {
+    const output = await context.lab
+      .exec(healthyHost, ['gluster', 'volume', 'heal', VOLUMES[storage], ...args])
+      .catch(() => '')
+    const counts = [...output.matchAll(/Number of entries: (\d+)$/gm)].map(([, count]) => Number(count))
     return counts.length === STORAGE_HOSTS.length ? counts.reduce((sum, count) => sum + count, 0) : undefined
   }
   // `info` locks each entry that it looks at, and would be in the way of the heal: only when the bricks' own counts are 0.
-  const counted = await ask('statistics', 'heal-count')
-  return counted === 0 ? ask('info') : counted
+  const counted = await countEntries('statistics', 'heal-count')
+  return counted === 0 ? countEntries('info') : counted
 }
 
-async function findAnswering(stage: Stage): Promise<Host | undefined> {
-  for (const host of STORAGE_HOSTS) if (await stage.lab.isHealthy(host)) return host
+async function findHealthyStorageHost(context: ScenarioContext): Promise<Host | undefined> {
+  for (const host of STORAGE_HOSTS) if (await context.lab.isHealthy(host)) return host
   return undefined
 }
 
 /** How many of the bricks each web server's mount is connected to, as the mount itself says. */
-export async function countConnected(stage: Stage, host: Host, storage: Volume): Promise<number> {
+export async function countConnectedBricks(
+  context: ScenarioContext,
+  host: Host,
+  storage: GlusterVolume
+): Promise<number> {
   const volume = VOLUMES[storage]
   const command = `cat /srv/${volume}/.meta/graphs/active/${volume}-client-*/private | grep -c '^connected = 1'`
-  return Number((await stage.lab.exec(host, ['sh', '-c', command]).catch(() => '0')).trim())
+  return Number((await context.lab.exec(host, ['sh', '-c', command]).catch(() => '0')).trim())
 }
 
 /** Healed: every server and web server sees all three bricks, and no brick lacks anything. @returns how long it took; undefined: it is not */
-export async function waitForHeal(stage: Stage, storage: Volume): Promise<number | undefined> {
-  return ifReached(
-    stage.waitFor(
+export async function waitForVolumeHeal(context: ScenarioContext, storage: GlusterVolume): Promise<number | undefined> {
+  return orUndefined(
+    context.waitFor(
       `${storage}: nothing left to heal`,
-      3 * STATE_REACHED,
+      3 * STATE_TIMEOUT_MS,
       async () => {
         for (const host of WEB_HOSTS)
-          if ((await countConnected(stage, host, storage)) < STORAGE_HOSTS.length) return false
-        return (await countUnhealed(stage, storage)) === 0
+          if ((await countConnectedBricks(context, host, storage)) < STORAGE_HOSTS.length) return false
+        return (await countUnhealedEntries(context, storage)) === 0
       },
-      LOOK_EVERY_MS
+      HOST_POLL_INTERVAL_MS
     )
   )
 }

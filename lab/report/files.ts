@@ -1,57 +1,68 @@
 import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { LAB_DIR, Lab } from '../runner/lab.ts'
-import type { Heard, Line } from '../workload/history.ts'
-import type { FileLine } from '../workload/storage.ts'
-import { renderMarkdown, renderOverview, renderReport } from './html.ts'
-import { type Result, type RunFacts, summarize } from './result.ts'
-import { drawTimeline } from './timeline.ts'
+import type { LiveUpdateRecord, RequestRecord } from '../workload/history.ts'
+import type { FileOperationRecord } from '../workload/storage.ts'
+import { renderMarkdownReport, renderOverviewPage, renderRunReport } from './html.ts'
+import { type RunData, type RunResult, summarizeRun } from './result.ts'
+import { renderTimelineSvg } from './timeline.ts'
 
 /** Of a run that failed: what its hosts said. */
-export const HOSTS_LOG = 'hosts.log'
+export const HOSTS_LOG_FILE = 'hosts.log'
 /** Of a scenario with shared storage: each file written or read. */
-const FILES = 'files.jsonl'
+const FILE_OPERATIONS_FILE = 'files.jsonl'
 const REPORTS_DIR = join(LAB_DIR, 'reports')
 
 /** A lab with a name of its own (LAB_NET, LAB_NAME) keeps its reports apart. */
-function reportsDir(): string {
+function getReportsDir(): string {
   const { project } = new Lab('04')
   return join(REPORTS_DIR, project === 'carrinho' ? '' : project)
 }
 
-function reportDir(scenario: string): string {
-  const dir = join(reportsDir(), scenario)
+function ensureReportDir(scenario: string): string {
+  const dir = join(getReportsDir(), scenario)
   mkdirSync(dir, { recursive: true })
   return dir
 }
 
 /** The folder for a run's report, without that of the run before: half a run must not be taken for a whole one. */
-export function beginReport(scenario: string): string {
-  const dir = reportDir(scenario)
-  for (const name of ['result.json', 'timeline.svg', 'report.html', 'history.jsonl', FILES, HOSTS_LOG]) {
+export function resetReportDir(scenario: string): string {
+  const dir = ensureReportDir(scenario)
+  for (const name of [
+    'result.json',
+    'timeline.svg',
+    'report.html',
+    'history.jsonl',
+    FILE_OPERATIONS_FILE,
+    HOSTS_LOG_FILE
+  ]) {
     rmSync(join(dir, name), { force: true })
   }
   return dir
 }
 
-export function writeReport(facts: RunFacts): Result {
-  const dir = reportDir(facts.scenario)
-  const result = summarize(facts)
-  const timeline = drawTimeline(facts.history, facts.startedAtMs, facts.faults, facts.files)
+export function writeReport(run: RunData): RunResult {
+  const dir = ensureReportDir(run.scenario)
+  const result = summarizeRun(run)
+  const timeline = renderTimelineSvg(run.history, run.startedAtMs, run.faults, run.files)
   writeFileSync(join(dir, 'result.json'), `${JSON.stringify(result, undefined, 2)}\n`)
   writeFileSync(join(dir, 'timeline.svg'), timeline)
-  writeFileSync(join(dir, 'report.html'), renderReport(result, timeline))
-  if (facts.files.length > 0)
-    writeFileSync(join(dir, FILES), facts.files.map(line => `${JSON.stringify(line)}\n`).join(''))
+  writeFileSync(join(dir, 'report.html'), renderRunReport(result, timeline))
+  if (run.files.length > 0)
+    writeFileSync(join(dir, FILE_OPERATIONS_FILE), run.files.map(record => `${JSON.stringify(record)}\n`).join(''))
   return result
 }
 
 /** Draws an earlier run's report again from its history. @throws when there is none */
-export function rewriteReport(scenario: string): string {
-  const dir = reportDir(scenario)
+export function regenerateReport(scenario: string): string {
+  const dir = ensureReportDir(scenario)
   const result = readResult(scenario)
-  const history = readLines<Line | Heard>(join(dir, 'history.jsonl')).filter(line => !('heard' in line)) as Line[]
-  const files = existsSync(join(dir, FILES)) ? readLines<FileLine>(join(dir, FILES)) : []
+  const history = readJsonLines<RequestRecord | LiveUpdateRecord>(join(dir, 'history.jsonl')).filter(
+    record => !('heard' in record)
+  ) as RequestRecord[]
+  const files = existsSync(join(dir, FILE_OPERATIONS_FILE))
+    ? readJsonLines<FileOperationRecord>(join(dir, FILE_OPERATIONS_FILE))
+    : []
   const startedAtMs = Date.parse(result.startedAt)
   writeReport({
     ...result,
@@ -67,51 +78,51 @@ export function rewriteReport(scenario: string): string {
   return join(dir, 'report.html')
 }
 
-const readLines = <T>(file: string): T[] =>
+const readJsonLines = <T>(file: string): T[] =>
   readFileSync(file, 'utf8')
     .split('\n')
     .filter(Boolean)
     .map(text => JSON.parse(text) as T)
 
-interface Run {
-  result: Result
+interface SavedRun {
+  result: RunResult
   timeline: string
 }
 
 /** The last run of each scenario. @throws when there is none */
-function readRuns(): Run[] {
-  const names = existsSync(reportsDir()) ? readdirSync(reportsDir()).sort() : []
+function readRuns(): SavedRun[] {
+  const names = existsSync(getReportsDir()) ? readdirSync(getReportsDir()).sort() : []
   const runs = names
-    .filter(name => existsSync(join(reportsDir(), name, 'result.json')))
+    .filter(name => existsSync(join(getReportsDir(), name, 'result.json')))
     .map(name => ({
       result: readResult(name),
-      timeline: readFileSync(join(reportsDir(), name, 'timeline.svg'), 'utf8')
+      timeline: readFileSync(join(getReportsDir(), name, 'timeline.svg'), 'utf8')
     }))
   if (runs.length === 0) throw new Error('no scenario has been run yet')
   return runs
 }
 
 /** Every run's table and plot on one page; returns its file. */
-export function writeOverview(): string {
-  const file = join(reportsDir(), 'index.html')
-  writeFileSync(file, renderOverview(readRuns()))
+export function writeOverviewPage(): string {
+  const file = join(getReportsDir(), 'index.html')
+  writeFileSync(file, renderOverviewPage(readRuns()))
   return file
 }
 
 /** The plots and the table, without the raw histories, for the documentation; returns the page's file. */
-export function publishRuns(dir: string): string {
+export function publishMarkdownReport(dir: string): string {
   const runs = readRuns()
   mkdirSync(dir, { recursive: true })
   for (const { result } of runs) {
-    copyFileSync(join(reportsDir(), result.scenario, 'timeline.svg'), join(dir, `${result.scenario}.svg`))
+    copyFileSync(join(getReportsDir(), result.scenario, 'timeline.svg'), join(dir, `${result.scenario}.svg`))
   }
   const file = join(dir, 'README.md')
-  writeFileSync(file, renderMarkdown(runs.map(run => run.result)))
+  writeFileSync(file, renderMarkdownReport(runs.map(run => run.result)))
   return file
 }
 
-function readResult(scenario: string): Result {
-  const file = join(reportDir(scenario), 'result.json')
+function readResult(scenario: string): RunResult {
+  const file = join(ensureReportDir(scenario), 'result.json')
   if (!existsSync(file)) throw new Error(`scenario ${scenario} has not been run yet`)
-  return JSON.parse(readFileSync(file, 'utf8')) as Result
+  return JSON.parse(readFileSync(file, 'utf8')) as RunResult
 }

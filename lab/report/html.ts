@@ -1,7 +1,7 @@
 import { describeReads } from '../checker/reads.ts'
 import { median } from '../checker/statistics.ts'
-import { type Claim, failsRun, type Result } from './result.ts'
-import { escapeText } from './svg.ts'
+import { type CheckResult, type RunResult, shouldFailRun } from './result.ts'
+import { escapeXml } from './svg.ts'
 
 const STYLE = `
 body{font:16px/1.45 system-ui,sans-serif;max-width:76rem;margin:2rem auto;padding:0 1rem;color:#1a1a1a;background:#fff}
@@ -12,64 +12,64 @@ td.n,th.n{text-align:right;font-variant-numeric:tabular-nums}
 td.yes,td.no,td.slow{white-space:nowrap}
 svg{width:100%;height:auto;border:1px solid #ddd}`
 
-const cell = (value: string | number | null, isNumber = typeof value === 'number' || value === null) =>
-  `<td${isNumber ? ' class="n"' : ''}>${value === null ? '–' : escapeText(String(value))}</td>`
+const renderCell = (value: string | number | null, isNumber = typeof value === 'number' || value === null) =>
+  `<td${isNumber ? ' class="n"' : ''}>${value === null ? '–' : escapeXml(String(value))}</td>`
 
-const table = (head: string[], rows: (string | number | null)[][]) =>
-  `<table><thead><tr>${head.map(text => `<th>${escapeText(text)}</th>`).join('')}</tr></thead><tbody>
-${rows.map(row => `<tr>${row.map(value => cell(value)).join('')}</tr>`).join('\n')}
+const renderTable = (head: string[], rows: (string | number | null)[][]) =>
+  `<table><thead><tr>${head.map(text => `<th>${escapeXml(text)}</th>`).join('')}</tr></thead><tbody>
+${rows.map(row => `<tr>${row.map(value => renderCell(value)).join('')}</tr>`).join('\n')}
 </tbody></table>`
 
-const page = (title: string, body: string) => `<!doctype html>
+const renderPage = (title: string, body: string) => `<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width">
-<title>${escapeText(title)}</title><style>${STYLE}</style></head><body>
+<title>${escapeXml(title)}</title><style>${STYLE}</style></head><body>
 ${body}
 </body></html>
 `
 
-const list = (counts: Record<string, number>) =>
+const formatCounts = (counts: Record<string, number>) =>
   Object.entries(counts)
     .map(([name, count]) => `${name} ${count}`)
     .join(', ') || 'none'
 
-function claimCell(claim: Claim, { enforceLatency }: Result): string {
-  if (claim.holds) return '<td class="yes">✓ holds</td>'
-  return failsRun(claim, enforceLatency) ? '<td class="no">✗ fails</td>' : '<td class="slow">! slow</td>'
+function renderCheckCell(check: CheckResult, { enforceLatency }: RunResult): string {
+  if (check.holds) return '<td class="yes">✓ holds</td>'
+  return shouldFailRun(check, enforceLatency) ? '<td class="no">✗ fails</td>' : '<td class="slow">! slow</td>'
 }
 
-const claims = (result: Result) =>
+const renderChecks = (result: RunResult) =>
   `<table><tbody>${result.claims
     .map(
-      claim =>
-        `<tr>${claimCell(claim, result)}<td class="fine">${claim.kind ?? ''}</td><td>${escapeText(claim.claim)}<br><span class="fine">${escapeText(claim.evidence)}</span></td></tr>`
+      check =>
+        `<tr>${renderCheckCell(check, result)}<td class="fine">${check.kind ?? ''}</td><td>${escapeXml(check.claim)}<br><span class="fine">${escapeXml(check.evidence)}</span></td></tr>`
     )
     .join('\n')}</tbody></table>`
 
-function describeVerdict({ passed, claims }: Result): string {
+function describeVerdict({ passed, claims }: RunResult): string {
   if (!passed) return 'a claim fails'
   return claims.every(({ holds }) => holds) ? 'every claim holds' : 'passed, with missed latency targets'
 }
 
-const spread = (values: number[]) =>
+const summariseValues = (values: number[]) =>
   values.length > 0 ? [median(values), Math.min(...values), Math.max(...values), values.length] : [null, null, null, 0]
 
 /** One run, opened from the file system: everything is inside. */
-export function renderReport(result: Result, timeline: string): string {
+export function renderRunReport(result: RunResult, timeline: string): string {
   const { requests, ledger, sessions } = result
-  return page(
+  return renderPage(
     `Scenario ${result.scenario}: ${result.title}`,
-    `<h1>Scenario ${result.scenario}: ${escapeText(result.title)}</h1>
-<p class="fine">${escapeText(result.source)} · ${escapeText(result.startedAt)} · ${result.seconds} s ·
+    `<h1>Scenario ${result.scenario}: ${escapeXml(result.title)}</h1>
+<p class="fine">${escapeXml(result.source)} · ${escapeXml(result.startedAt)} · ${result.seconds} s ·
 <strong class="${result.passed ? 'yes' : 'no'}">${describeVerdict(result)}</strong></p>
-${(result.tables ?? []).map(({ title, note, head, rows }) => `<h2>${escapeText(title)}</h2>\n${table(head, rows)}\n<p class="fine">${escapeText(note)}</p>`).join('\n')}
+${(result.tables ?? []).map(({ title, note, head, rows }) => `<h2>${escapeXml(title)}</h2>\n${renderTable(head, rows)}\n<p class="fine">${escapeXml(note)}</p>`).join('\n')}
 <h2>What it claims</h2>
-${claims(result)}
+${renderChecks(result)}
 <h2>What a probe saw</h2>
 ${timeline}
 ${
   result.faults.length > 0
     ? `<h2>Faults</h2>
-${table(
+${renderTable(
   [
     'fault',
     'at, s',
@@ -98,14 +98,14 @@ ${table(
 ${
   result.figures.length > 0
     ? `<h2>Figures</h2>
-${table(
-  ['figure', 'unit', 'median', 'least', 'most', 'times'],
-  result.figures.map(({ name, unit, values }) => [name, unit, ...spread(values)])
+${renderTable(
+  ['figure', 'unit', 'median', 'min', 'max', 'times'],
+  result.figures.map(({ name, unit, values }) => [name, unit, ...summariseValues(values)])
 )}`
     : ''
 }
 <h2>The ledger</h2>
-${table(
+${renderTable(
   ['acknowledged', 'present', 'lost', 'twice', 'back', 'altered', 'unknown', 'verdict'],
   [
     [
@@ -120,15 +120,15 @@ ${table(
     ]
   ]
 )}
-<p class="fine">${escapeText(ledger.evidence.join('; '))}</p>
+<p class="fine">${escapeXml(ledger.evidence.join('; '))}</p>
 <h2>Requests, shares, sessions</h2>
-${table(
+${renderTable(
   ['', ''],
   [
     ['requests', `${requests.total}: ${requests.ok} ok, ${requests.failed} failed, ${requests.unknown} unknown`],
-    ['by web server', list(result.byServer)],
-    ['by database node', list(result.byDatabaseNode)],
-    ['by balancer', list(result.byBalancer)],
+    ['by web server', formatCounts(result.byServer)],
+    ['by database node', formatCounts(result.byDatabaseNode)],
+    ['by balancer', formatCounts(result.byBalancer)],
     [
       'sessions',
       `${sessions.logins} begun, ${sessions.movedBetweenServers} served by more than one web server, ${sessions.repeatedLogins} logins repeated`
@@ -141,22 +141,22 @@ ${table(
 }
 
 /** All runs on one page. */
-export function renderOverview(runs: readonly { result: Result; timeline: string }[]): string {
-  return page(
+export function renderOverviewPage(runs: readonly { result: RunResult; timeline: string }[]): string {
+  return renderPage(
     'The lab: all scenarios',
     `<h1>The lab: all scenarios</h1>
 ${renderOverviewTable(runs.map(run => run.result))}
 ${runs
   .map(
-    ({ result, timeline }) => `<h2>${result.scenario} · ${escapeText(result.title)}</h2>
-${claims(result)}
+    ({ result, timeline }) => `<h2>${result.scenario} · ${escapeXml(result.title)}</h2>
+${renderChecks(result)}
 ${timeline}`
   )
   .join('\n')}`
   )
 }
 
-export const OVERVIEW_HEAD = [
+export const OVERVIEW_COLUMNS = [
   'scenario',
   'passed',
   'longest gap per fault / without a database, ms',
@@ -169,22 +169,22 @@ export const OVERVIEW_HEAD = [
 ]
 
 /** Each kind of fault once, with the medians where it was repeated. */
-function describeFaults(result: Result): string {
+function describeFaults(result: RunResult): string {
   const names = [...new Set(result.faults.map(fault => fault.name))]
   return names
     .map(name => {
-      const same = result.faults.filter(fault => fault.name === name)
-      const middle = (values: (number | null)[]) => {
-        const known = values.filter(value => value !== null)
-        return known.length > 0 ? Math.round(median(known)) : '–'
+      const rounds = result.faults.filter(fault => fault.name === name)
+      const formatMedian = (values: (number | null)[]) => {
+        const measured = values.filter(value => value !== null)
+        return measured.length > 0 ? Math.round(median(measured)) : '–'
       }
-      const times = same.length > 1 ? ` (median of ${same.length})` : ''
-      return `${name}${times}: ${middle(same.map(fault => fault.longestGapMs))} / ${middle(same.map(fault => fault.longestDatabaseGapMs))}`
+      const times = rounds.length > 1 ? ` (median of ${rounds.length})` : ''
+      return `${name}${times}: ${formatMedian(rounds.map(fault => fault.longestGapMs))} / ${formatMedian(rounds.map(fault => fault.longestDatabaseGapMs))}`
     })
     .join('; ')
 }
 
-export const overviewRow = (result: Result): (string | number)[] => [
+export const buildOverviewRow = (result: RunResult): (string | number)[] => [
   `${result.scenario} ${result.title}${result.asked ? ` (a part: \`${result.asked}\`)` : ''}`,
   result.passed ? 'yes' : 'NO',
   describeFaults(result) || '–',
@@ -196,10 +196,11 @@ export const overviewRow = (result: Result): (string | number)[] => [
   result.sessions.repeatedLogins
 ]
 
-const renderOverviewTable = (results: readonly Result[]) => table(OVERVIEW_HEAD, results.map(overviewRow))
+const renderOverviewTable = (results: readonly RunResult[]) =>
+  renderTable(OVERVIEW_COLUMNS, results.map(buildOverviewRow))
 
 /** docs/lab/README.md: one row a run, how long each fault was noticed, the runs' own tables, and only the claims that failed. */
-export function renderMarkdown(results: readonly Result[]): string {
+export function renderMarkdownReport(results: readonly RunResult[]): string {
   const machines = [...new Set(results.map(result => result.machine).filter(Boolean))].join('; ')
   const runs = results.map(({ scenario, title, asked, claims, ledger, reads, sessions }) => {
     const failed = claims.filter(({ holds }) => !holds).length
@@ -219,9 +220,11 @@ export function renderMarkdown(results: readonly Result[]): string {
   const sections = results.flatMap(({ scenario, tables, claims }) => {
     const failed = claims.filter(({ holds }) => !holds)
     if (tables.length === 0 && failed.length === 0) return []
-    const parts = tables.map(({ title, note, head, rows }) => `**${title}**\n\n${shortTable(head, rows)}\n\n${note}`)
-    const fails = failed.map(({ claim, evidence }) => `- ✗ ${claim}. *${evidence.trim()}*`).join('\n')
-    return [[`## ${scenario}`, ...parts, ...(fails ? [fails] : [])].join('\n\n')]
+    const parts = tables.map(
+      ({ title, note, head, rows }) => `**${title}**\n\n${renderCompactTable(head, rows)}\n\n${note}`
+    )
+    const failureList = failed.map(({ claim, evidence }) => `- ✗ ${claim}. *${evidence.trim()}*`).join('\n')
+    return [[`## ${scenario}`, ...parts, ...(failureList ? [failureList] : [])].join('\n\n')]
   })
   return `# What the lab measured
 
@@ -229,30 +232,30 @@ Written by \`npm run lab -- report --to docs/lab\` from one run of each experime
 checker. What was tried and what was seen; no more than that. [What the experiments show](../../lab/README.md#the-experiments), and
 [how a run is judged](../../lab/README.md#how-a-run-is-judged). To try the site on a phone: [HTTPS that it can trust](../../lab/README.md#on-a-phone-by-https).
 
-${markdownTable(['plot', 'experiment', 'claims that held', 'items added', 'lost / twice / back', 'wrong reads', 'logins repeated'], runs)}
+${renderMarkdownTable(['plot', 'experiment', 'claims that held', 'items added', 'lost / twice / back', 'wrong reads', 'logins repeated'], runs)}
 
 ## How long a fault was noticed
 
 The longest time without a good answer to somebody who looks at a list every 20 ms, and without one that a database had part in, in milliseconds.
 Where the only host of its kind dies, that is as long as it was away.
 
-${markdownTable(['experiment', 'fault: without an answer / without a database'], faults)}
+${renderMarkdownTable(['experiment', 'fault: without an answer / without a database'], faults)}
 
 ${sections.join('\n\n')}
 `
 }
 
-const markdownRow = (cells: readonly (string | number)[]) =>
+const renderMarkdownRow = (cells: readonly (string | number)[]) =>
   `| ${cells.map(value => String(value).replaceAll('|', '\\|')).join(' | ')} |`
 
-const markdownTable = (head: readonly string[], rows: readonly (string | number)[][]) =>
-  [head, head.map(() => '---'), ...rows].map(markdownRow).join('\n')
+const renderMarkdownTable = (head: readonly string[], rows: readonly (string | number)[][]) =>
+  [head, head.map(() => '---'), ...rows].map(renderMarkdownRow).join('\n')
 
 /** What is the same in each row is said once, below. */
-function shortTable(head: readonly string[], rows: readonly (string | number)[][]): string {
-  const isSame = head.map((_, at) => rows.length > 5 && rows.every(row => row[at] === rows[0]?.[at]))
-  const differing = <T>(row: readonly T[]) => row.filter((_, at) => !isSame[at])
-  const same = head.flatMap((name, at) => (isSame[at] ? [`${name} ${rows[0]?.[at]}`] : []))
-  const text = markdownTable(differing(head), rows.map(differing))
-  return same.length > 0 ? `${text}\n\nIn each row: ${same.join(', ')}.` : text
+function renderCompactTable(head: readonly string[], rows: readonly (string | number)[][]): string {
+  const isConstant = head.map((_, index) => rows.length > 5 && rows.every(row => row[index] === rows[0]?.[index]))
+  const dropConstantColumns = <T>(row: readonly T[]) => row.filter((_, index) => !isConstant[index])
+  const constantColumns = head.flatMap((name, index) => (isConstant[index] ? [`${name} ${rows[0]?.[index]}`] : []))
+  const text = renderMarkdownTable(dropConstantColumns(head), rows.map(dropConstantColumns))
+  return constantColumns.length > 0 ? `${text}\n\nIn each row: ${constantColumns.join(', ')}.` : text
 }

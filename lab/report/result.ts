@@ -1,27 +1,33 @@
-import { checkLedger, type Ledger } from '../checker/ledger.ts'
-import { checkReads, type Reads } from '../checker/reads.ts'
-import { countBy, countRequests, countSessions, type Requests, type Sessions } from '../checker/statistics.ts'
-import type { Line } from '../workload/history.ts'
-import type { FileLine } from '../workload/storage.ts'
+import { checkLedger, type WriteLedger } from '../checker/ledger.ts'
+import { checkReads, type ReadReport } from '../checker/reads.ts'
+import {
+  countRequests,
+  countSessions,
+  countSuccessesBy,
+  type RequestCounts,
+  type SessionCounts
+} from '../checker/statistics.ts'
+import type { RequestRecord } from '../workload/history.ts'
+import type { FileOperationRecord } from '../workload/storage.ts'
 
 /**
  * A guarantee is what shoppers are promised: nothing is lost and nobody logs in again. A functional check is any other behaviour of
  * the cluster. A latency check compares a duration with its target, so its result depends on the machine.
  */
-export type ClaimKind = 'guarantee' | 'functional' | 'latency'
+export type CheckKind = 'guarantee' | 'functional' | 'latency'
 
-export interface Claim {
+export interface CheckResult {
   claim: string
   holds: boolean
   evidence: string
   /** Missing in results that release 1.0 stored. */
-  kind?: ClaimKind
+  kind?: CheckKind
   /** Equals `kind === 'guarantee'`. Retained for backward compatibility of result.json. */
   isPromise: boolean
 }
 
 /** A missed latency target fails a run only with `--enforce-latency`. */
-export const failsRun = ({ holds, kind }: Claim, enforceLatency = false): boolean =>
+export const shouldFailRun = ({ holds, kind }: CheckResult, enforceLatency = false): boolean =>
   !holds && (kind !== 'latency' || enforceLatency)
 
 /** Times are milliseconds since the start of the run; null where nothing was measured. */
@@ -50,14 +56,14 @@ export interface FaultRecord {
   requests: number
 }
 
-export interface Figure {
+export interface Measurement {
   name: string
   unit: string
   values: number[]
 }
 
 /** What a scenario shows in a table of its own. */
-export interface Table {
+export interface ReportTable {
   title: string
   /** The sentence below it. */
   note: string
@@ -65,23 +71,23 @@ export interface Table {
   rows: (string | number)[][]
 }
 
-export interface Result {
+export interface RunResult {
   scenario: string
   title: string
   source: string
   startedAt: string
   seconds: number
-  requests: Requests
+  requests: RequestCounts
   byServer: Record<string, number>
   byDatabaseNode: Record<string, number>
   byBalancer: Record<string, number>
   faults: FaultRecord[]
-  ledger: Ledger & { verdict: string; evidence: string[] }
-  sessions: Sessions
-  reads: Reads
-  figures: Figure[]
-  tables: Table[]
-  claims: Claim[]
+  ledger: WriteLedger & { verdict: string; evidence: string[] }
+  sessions: SessionCounts
+  reads: ReadReport
+  figures: Measurement[]
+  tables: ReportTable[]
+  claims: CheckResult[]
   /** The options that made it a part of the experiment; empty for the whole. */
   asked: string
   machine: string
@@ -89,47 +95,47 @@ export interface Result {
   passed: boolean
 }
 
-export interface RunFacts {
+export interface RunData {
   scenario: string
   title: string
   source: string
   startedAtMs: number
   endedAtMs: number
-  history: readonly Line[]
+  history: readonly RequestRecord[]
   /** What was written to shared storage and read from it, where a scenario has one. */
-  files: readonly FileLine[]
+  files: readonly FileOperationRecord[]
   faults: FaultRecord[]
-  figures: Figure[]
-  tables: Table[]
-  claims: Claim[]
+  figures: Measurement[]
+  tables: ReportTable[]
+  claims: CheckResult[]
   asked: string
   machine: string
   enforceLatency: boolean
 }
 
 /** A run passes when it has at least one claim and none fails it. */
-export function summarize(facts: RunFacts): Result {
-  const { ledger, verdict, evidence } = checkLedger(facts.history)
+export function summarizeRun(run: RunData): RunResult {
+  const { ledger, verdict, evidence } = checkLedger(run.history)
   return {
-    scenario: facts.scenario,
-    title: facts.title,
-    source: facts.source,
-    startedAt: new Date(facts.startedAtMs).toISOString(),
-    seconds: Math.round((facts.endedAtMs - facts.startedAtMs) / 1000),
-    requests: countRequests(facts.history),
-    byServer: countBy(facts.history, 'server'),
-    byDatabaseNode: countBy(facts.history, 'node'),
-    byBalancer: countBy(facts.history, 'balancer'),
-    faults: facts.faults,
+    scenario: run.scenario,
+    title: run.title,
+    source: run.source,
+    startedAt: new Date(run.startedAtMs).toISOString(),
+    seconds: Math.round((run.endedAtMs - run.startedAtMs) / 1000),
+    requests: countRequests(run.history),
+    byServer: countSuccessesBy(run.history, 'server'),
+    byDatabaseNode: countSuccessesBy(run.history, 'node'),
+    byBalancer: countSuccessesBy(run.history, 'balancer'),
+    faults: run.faults,
     ledger: { ...ledger, verdict, evidence },
-    sessions: countSessions(facts.history),
-    reads: checkReads(facts.history),
-    figures: facts.figures,
-    tables: facts.tables,
-    claims: facts.claims,
-    asked: facts.asked,
-    machine: facts.machine,
-    enforceLatency: facts.enforceLatency,
-    passed: facts.claims.length > 0 && !facts.claims.some(claim => failsRun(claim, facts.enforceLatency))
+    sessions: countSessions(run.history),
+    reads: checkReads(run.history),
+    figures: run.figures,
+    tables: run.tables,
+    claims: run.claims,
+    asked: run.asked,
+    machine: run.machine,
+    enforceLatency: run.enforceLatency,
+    passed: run.claims.length > 0 && !run.claims.some(check => shouldFailRun(check, run.enforceLatency))
   }
 }

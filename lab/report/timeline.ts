@@ -1,17 +1,17 @@
-import { findLongestFileGap, groupTracks } from '../checker/files.ts'
-import type { Line } from '../workload/history.ts'
-import type { FileLine } from '../workload/storage.ts'
+import { findLongestFileGap, groupFileTracks } from '../checker/files.ts'
+import type { RequestRecord } from '../workload/history.ts'
+import type { FileOperationRecord } from '../workload/storage.ts'
 import type { FaultRecord } from './result.ts'
-import { escapeText, FAILURE, PALETTE, round } from './svg.ts'
+import { escapeXml, FAILURE_COLOUR, PLOT_COLOURS, roundToTenth } from './svg.ts'
 
 const WIDTH = 1200
-const LEFT = 130
-const ROW = 12
-const MARK = 8
+const LEFT_MARGIN = 130
+const ROW_HEIGHT = 12
+const MARK_HEIGHT = 8
 /** A shorter gap is the probe's own rhythm, or a busy machine. */
-const LEAST_SHADED_MS = 100
+const MIN_SHADED_GAP_MS = 100
 
-interface Window {
+interface PlotWindow {
   fromMs: number
   toMs: number
   title: string
@@ -23,74 +23,74 @@ interface Window {
  * are vertical lines; the longest gap of each is shaded and labelled. Where files were written and read, each who did so has a row,
  * with what failed above it and its own gap shaded.
  */
-export function drawTimeline(
-  history: readonly Line[],
+export function renderTimelineSvg(
+  history: readonly RequestRecord[],
   startedAtMs: number,
   faults: readonly FaultRecord[],
-  files: readonly FileLine[] = []
+  files: readonly FileOperationRecord[] = []
 ): string {
-  const tracks = groupTracks(files)
+  const tracks = groupFileTracks(files)
   const probes = history
-    .filter(line => line.what === 'probe')
-    .map(line => ({ ...line, doneMs: line.at + line.ms - startedAtMs }))
+    .filter(request => request.what === 'probe')
+    .map(request => ({ ...request, doneMs: request.at + request.ms - startedAtMs }))
     .sort((a, b) => a.doneMs - b.doneMs)
-  const names = (field: 'server' | 'node') => [...new Set(probes.flatMap(line => line[field] ?? []))].sort()
-  const servers = names('server')
-  const nodes = names('node')
+  const getNames = (field: 'server' | 'node') => [...new Set(probes.flatMap(request => request[field] ?? []))].sort()
+  const servers = getNames('server')
+  const nodes = getNames('node')
   const rows = [
     ...servers.map(name => ({ field: 'server' as const, name })),
     ...nodes.map(name => ({ field: 'node' as const, name }))
   ]
   const first = probes[0]?.doneMs ?? 0
   const last = probes.at(-1)?.doneMs ?? 1
-  const windows: Window[] = [{ fromMs: first, toMs: Math.max(last, first + 1), title: 'the whole run' }]
-  for (const fault of keepWorst(faults)) {
+  const windows: PlotWindow[] = [{ fromMs: first, toMs: Math.max(last, first + 1), title: 'the whole run' }]
+  for (const fault of selectWorstFaults(faults)) {
     if (fault.longestGapMs === null || fault.gapAtMs === null) continue
     const databaseAtMs = fault.databaseGapAtMs ?? fault.gapAtMs
     const fromMs = Math.min(fault.atMs, fault.gapAtMs, databaseAtMs) - 500
     const gapsEndMs = Math.max(fault.gapAtMs + fault.longestGapMs, databaseAtMs + (fault.longestDatabaseGapMs ?? 0))
-    const filesEndMs = tracks.map(({ lines }) => {
-      const gap = findLongestFileGap(lines, startedAtMs + fault.atMs, startedAtMs + fault.untilMs)
-      return gap && touches(gap, fault, startedAtMs) ? gap.toMs - startedAtMs : 0
+    const filesEndMs = tracks.map(({ operations }) => {
+      const gap = findLongestFileGap(operations, startedAtMs + fault.atMs, startedAtMs + fault.untilMs)
+      return gap && startsDuringFault(gap, fault, startedAtMs) ? gap.toMs - startedAtMs : 0
     })
     const toMs = Math.max(fromMs + 4_000, gapsEndMs + 1_000, ...filesEndMs.map(ms => ms + 1_000))
     windows.push({ fromMs, toMs, title: fault.name })
   }
 
-  const filesTop = (rows.length + 1) * ROW + (tracks.length > 0 ? 4 : 0)
-  const rowsHeight = filesTop + tracks.length * ROW
+  const filesTop = (rows.length + 1) * ROW_HEIGHT + (tracks.length > 0 ? 4 : 0)
+  const rowsHeight = filesTop + tracks.length * ROW_HEIGHT
   const panelHeight = 30 + rowsHeight + 26
   const panels = windows.map((window, index) => {
-    const scale = (WIDTH - LEFT - 20) / (window.toMs - window.fromMs)
-    const x = (ms: number) => round(LEFT + (ms - window.fromMs) * scale)
-    const inside = (ms: number) => ms >= window.fromMs && ms <= window.toMs
+    const scale = (WIDTH - LEFT_MARGIN - 20) / (window.toMs - window.fromMs)
+    const x = (ms: number) => roundToTenth(LEFT_MARGIN + (ms - window.fromMs) * scale)
+    const isInWindow = (ms: number) => ms >= window.fromMs && ms <= window.toMs
     const top = index * panelHeight
     const bottom = top + 30 + rowsHeight
-    const probesBottom = top + 30 + (rows.length + 1) * ROW
-    const parts: string[] = [`<text x="4" y="${top + 14}" class="title">${escapeText(window.title)}</text>`]
+    const probesBottom = top + 30 + (rows.length + 1) * ROW_HEIGHT
+    const parts: string[] = [`<text x="4" y="${top + 14}" class="title">${escapeXml(window.title)}</text>`]
 
     for (const fault of faults) {
-      const nodesTop = top + 30 + servers.length * ROW
+      const nodesTop = top + 30 + servers.length * ROW_HEIGHT
       for (const [atMs, lengthMs, from, label] of [
         [fault.gapAtMs, fault.longestGapMs, top + 20, ''],
         [fault.databaseGapAtMs, fault.longestDatabaseGapMs, nodesTop, ' without a database']
       ] as const) {
-        if (atMs === null || lengthMs === null || lengthMs < LEAST_SHADED_MS) continue
+        if (atMs === null || lengthMs === null || lengthMs < MIN_SHADED_GAP_MS) continue
         // One and the same pause is shaded once.
         if (label && fault.longestGapMs !== null && lengthMs < fault.longestGapMs * 1.2) continue
         const start = Math.max(atMs, window.fromMs)
         const end = Math.min(atMs + lengthMs, window.toMs)
         if (end <= start) continue
         parts.push(
-          `<rect x="${x(start)}" y="${from}" width="${round(Math.max(1, (end - start) * scale))}" height="${probesBottom - from}" fill="${FAILURE}" opacity=".14"/>`,
-          `<text x="${x(start) + 2}" y="${probesBottom + (label ? -3 : tracks.length > 0 ? -2 : 11)}" style="fill:${FAILURE};font-weight:600">${lengthMs} ms${label}</text>`
+          `<rect x="${x(start)}" y="${from}" width="${roundToTenth(Math.max(1, (end - start) * scale))}" height="${probesBottom - from}" fill="${FAILURE_COLOUR}" opacity=".14"/>`,
+          `<text x="${x(start) + 2}" y="${probesBottom + (label ? -3 : tracks.length > 0 ? -2 : 11)}" style="fill:${FAILURE_COLOUR};font-weight:600">${lengthMs} ms${label}</text>`
         )
       }
       for (const [ms, label, dash] of [
         [fault.atMs, 'fault', ''],
         [fault.healingMs, 'heal', '3 2']
       ] as const) {
-        if (!inside(ms)) continue
+        if (!isInWindow(ms)) continue
         parts.push(
           `<line x1="${x(ms)}" x2="${x(ms)}" y1="${top + 18}" y2="${bottom}" stroke="#333" stroke-dasharray="${dash}"/>`,
           `<text x="${x(ms) + 2}" y="${top + 26}" class="small">${label}</text>`
@@ -99,55 +99,59 @@ export function drawTimeline(
     }
 
     rows.forEach(({ field, name }, rowIndex) => {
-      const y = top + 30 + rowIndex * ROW
+      const y = top + 30 + rowIndex * ROW_HEIGHT
       const colour =
-        PALETTE[(field === 'server' ? servers.indexOf(name) : servers.length + nodes.indexOf(name)) % PALETTE.length]
-      const marks = probes.filter(line => line.outcome === 'ok' && line[field] === name && inside(line.doneMs))
+        PLOT_COLOURS[
+          (field === 'server' ? servers.indexOf(name) : servers.length + nodes.indexOf(name)) % PLOT_COLOURS.length
+        ]
+      const marks = probes.filter(
+        request => request.outcome === 'ok' && request[field] === name && isInWindow(request.doneMs)
+      )
       parts.push(
-        `<text x="4" y="${y + MARK}">${escapeText(name)}</text>`,
-        `<path d="${marks.map(line => `M${x(line.doneMs)} ${y}v${MARK}`).join('')}" stroke="${colour}" stroke-width="1.4"/>`
+        `<text x="4" y="${y + MARK_HEIGHT}">${escapeXml(name)}</text>`,
+        `<path d="${marks.map(request => `M${x(request.doneMs)} ${y}v${MARK_HEIGHT}`).join('')}" stroke="${colour}" stroke-width="1.4"/>`
       )
     })
-    const failedY = top + 30 + rows.length * ROW
-    const failed = probes.filter(line => line.outcome !== 'ok' && inside(line.at - startedAtMs))
+    const failedY = top + 30 + rows.length * ROW_HEIGHT
+    const failed = probes.filter(request => request.outcome !== 'ok' && isInWindow(request.at - startedAtMs))
     parts.push(
-      `<text x="4" y="${failedY + MARK}">failed</text>`,
+      `<text x="4" y="${failedY + MARK_HEIGHT}">failed</text>`,
       // Where they were sent: a probe that was given up ends seconds later.
-      `<path d="${failed.map(line => `M${x(line.at - startedAtMs)} ${failedY}l4 ${MARK}m0 -${MARK}l-4 ${MARK}`).join('')}" stroke="${FAILURE}" fill="none"/>`
+      `<path d="${failed.map(request => `M${x(request.at - startedAtMs)} ${failedY}l4 ${MARK_HEIGHT}m0 -${MARK_HEIGHT}l-4 ${MARK_HEIGHT}`).join('')}" stroke="${FAILURE_COLOUR}" fill="none"/>`
     )
-    tracks.forEach(({ name, lines }, trackIndex) => {
-      const y = top + 30 + filesTop + trackIndex * ROW
-      const marks = lines
-        .map(line => ({ ...line, doneMs: line.at + line.ms - startedAtMs }))
-        .filter(each => inside(each.doneMs))
+    tracks.forEach(({ name, operations }, trackIndex) => {
+      const y = top + 30 + filesTop + trackIndex * ROW_HEIGHT
+      const marks = operations
+        .map(operation => ({ ...operation, doneMs: operation.at + operation.ms - startedAtMs }))
+        .filter(operation => isInWindow(operation.doneMs))
       const draw = (isOk: boolean) =>
         marks
           .filter(({ outcome }) => (outcome === 'ok') === isOk)
-          .map(({ doneMs }) => `M${x(doneMs)} ${y}v${MARK}`)
+          .map(({ doneMs }) => `M${x(doneMs)} ${y}v${MARK_HEIGHT}`)
           .join('')
       // Another storage's writers have nothing to say here.
       if (marks.length === 0) return
-      const colour = PALETTE[(rows.length + trackIndex) % PALETTE.length]
+      const colour = PLOT_COLOURS[(rows.length + trackIndex) % PLOT_COLOURS.length]
       parts.push(
-        `<text x="4" y="${y + MARK}">${escapeText(name)}</text>`,
+        `<text x="4" y="${y + MARK_HEIGHT}">${escapeXml(name)}</text>`,
         `<path d="${draw(true)}" stroke="${colour}" stroke-width="1.4"/>`,
-        `<path d="${draw(false)}" stroke="${FAILURE}" stroke-width="1"/>`
+        `<path d="${draw(false)}" stroke="${FAILURE_COLOUR}" stroke-width="1"/>`
       )
       for (const fault of faults) {
-        const gap = findLongestFileGap(lines, startedAtMs + fault.atMs, startedAtMs + fault.untilMs)
-        if (!gap || gap.ms < LEAST_SHADED_MS * 2 || !touches(gap, fault, startedAtMs)) continue
+        const gap = findLongestFileGap(operations, startedAtMs + fault.atMs, startedAtMs + fault.untilMs)
+        if (!gap || gap.ms < MIN_SHADED_GAP_MS * 2 || !startsDuringFault(gap, fault, startedAtMs)) continue
         const start = Math.max(gap.fromMs - startedAtMs, window.fromMs)
         const end = Math.min(gap.toMs - startedAtMs, window.toMs)
         if (end <= start) continue
         parts.push(
-          `<rect x="${x(start)}" y="${y - 1}" width="${round((end - start) * scale)}" height="${ROW - 1}" fill="${FAILURE}" opacity=".14"/>`,
-          `<text x="${x(start) + 2}" y="${y + MARK}" style="fill:${FAILURE};font-weight:600">${gap.ms} ms</text>`
+          `<rect x="${x(start)}" y="${y - 1}" width="${roundToTenth((end - start) * scale)}" height="${ROW_HEIGHT - 1}" fill="${FAILURE_COLOUR}" opacity=".14"/>`,
+          `<text x="${x(start) + 2}" y="${y + MARK_HEIGHT}" style="fill:${FAILURE_COLOUR};font-weight:600">${gap.ms} ms</text>`
         )
       }
     })
-    const stepMs = niceStep((window.toMs - window.fromMs) / 10)
+    const stepMs = chooseAxisStep((window.toMs - window.fromMs) / 10)
     for (let ms = Math.ceil(window.fromMs / stepMs) * stepMs; ms <= window.toMs; ms += stepMs) {
-      parts.push(`<text x="${x(ms)}" y="${bottom + 22}" class="small axis">${round(ms / 1000)} s</text>`)
+      parts.push(`<text x="${x(ms)}" y="${bottom + 22}" class="small axis">${roundToTenth(ms / 1000)} s</text>`)
     }
     return parts.join('\n')
   })
@@ -161,21 +165,21 @@ ${panels.join('\n')}
 }
 
 /** Of faults that were repeated often, those with the longest gap, in the order of the run. */
-function keepWorst(faults: readonly FaultRecord[]): FaultRecord[] {
-  const lengthOf = (fault: FaultRecord) => Math.max(fault.longestGapMs ?? 0, fault.longestDatabaseGapMs ?? 0)
+function selectWorstFaults(faults: readonly FaultRecord[]): FaultRecord[] {
+  const getLongestGapMs = (fault: FaultRecord) => Math.max(fault.longestGapMs ?? 0, fault.longestDatabaseGapMs ?? 0)
   const worst = new Map<string, FaultRecord>()
   for (const fault of faults) {
-    const known = worst.get(fault.name)
-    if (!known || lengthOf(fault) > lengthOf(known)) worst.set(fault.name, fault)
+    const current = worst.get(fault.name)
+    if (!current || getLongestGapMs(fault) > getLongestGapMs(current)) worst.set(fault.name, fault)
   }
   return faults.length <= 14 ? [...faults] : [...worst.values()].sort((a, b) => a.atMs - b.atMs)
 }
 
 /** A gap that begins in what was watched of the fault: not the time before its first file, or after its last. */
-const touches = (gap: { fromMs: number }, fault: FaultRecord, startedAtMs: number) =>
+const startsDuringFault = (gap: { fromMs: number }, fault: FaultRecord, startedAtMs: number) =>
   gap.fromMs - startedAtMs >= fault.atMs - 1_000 && gap.fromMs - startedAtMs <= fault.untilMs
 
-function niceStep(ms: number): number {
+function chooseAxisStep(ms: number): number {
   const power = 10 ** Math.floor(Math.log10(ms))
   return ([1, 2, 5, 10].find(factor => factor * power >= ms) ?? 10) * power
 }

@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process'
-import { COMMAND } from './timeouts.ts'
+import { COMMAND_TIMEOUT_MS } from './timeouts.ts'
 
 export interface CommandOptions {
   timeoutMs?: number
@@ -22,7 +22,7 @@ export class CommandError extends Error {
 }
 
 /** Runs `docker …` and gives its standard output. @throws CommandError when it fails or takes too long */
-export function docker(args: string[], options: CommandOptions = {}): Promise<string> {
+export function runDocker(args: string[], options: CommandOptions = {}): Promise<string> {
   return new Promise((resolve, reject) => {
     // A group of its own: Ctrl-C must reach the runner, which heals, and not the commands it heals with.
     const child = spawn('docker', args, {
@@ -32,10 +32,10 @@ export function docker(args: string[], options: CommandOptions = {}): Promise<st
     })
     let stdout = ''
     let stderr = ''
-    const timer = setTimeout(() => child.kill('SIGKILL'), options.timeoutMs ?? COMMAND)
+    const timer = setTimeout(() => child.kill('SIGKILL'), options.timeoutMs ?? COMMAND_TIMEOUT_MS)
     const interrupt = () => child.kill('SIGINT')
     options.signal?.addEventListener('abort', interrupt)
-    const settle = () => {
+    const cleanUp = () => {
       clearTimeout(timer)
       options.signal?.removeEventListener('abort', interrupt)
     }
@@ -51,11 +51,11 @@ export function docker(args: string[], options: CommandOptions = {}): Promise<st
       for (const line of lines) if (line.trim()) options.onLine(line.trim())
     })
     child.on('error', error => {
-      settle()
+      cleanUp()
       reject(error)
     })
     child.on('close', code => {
-      settle()
+      cleanUp()
       if (code === 0) resolve(options.withStderr ? stdout + stderr : stdout)
       else
         reject(new CommandError(`docker ${args.join(' ')}${code === null ? ' (took too long)' : ''}`, stderr + stdout))

@@ -1,7 +1,7 @@
 /** Within this, a second signal is the first one again: npm hands on what the terminal has already sent to everyone. */
-const SAME_PRESS_MS = 1_500
+const DUPLICATE_SIGNAL_WINDOW_MS = 1_500
 
-export interface Interrupt {
+export interface InterruptListener {
   /** Aborted by the first Ctrl-C, or TERM. */
   readonly signal: AbortSignal
   /** No longer listens. */
@@ -9,26 +9,26 @@ export interface Interrupt {
 }
 
 /** The first Ctrl-C or TERM aborts, so that what is broken is healed; the next one ends the process at once. */
-export function listenForInterrupt(say: { first: string; second: string }): Interrupt {
-  const interrupt = new AbortController()
-  let since = Number.POSITIVE_INFINITY
-  const heard = () => {
-    if (!interrupt.signal.aborted) {
-      since = performance.now()
-      console.error(`\n${say.first} (again to end at once)`)
-      interrupt.abort()
-    } else if (performance.now() - since > SAME_PRESS_MS) {
-      console.error(`\n${say.second}`)
+export function listenForInterrupt(messages: { first: string; second: string }): InterruptListener {
+  const controller = new AbortController()
+  let firstSignalAt = Number.POSITIVE_INFINITY
+  const onSignal = () => {
+    if (!controller.signal.aborted) {
+      firstSignalAt = performance.now()
+      console.error(`\n${messages.first} (again to end at once)`)
+      controller.abort()
+    } else if (performance.now() - firstSignalAt > DUPLICATE_SIGNAL_WINDOW_MS) {
+      console.error(`\n${messages.second}`)
       process.exit(130)
     }
   }
-  process.on('SIGINT', heard)
-  process.on('SIGTERM', heard)
+  process.on('SIGINT', onSignal)
+  process.on('SIGTERM', onSignal)
   return {
-    signal: interrupt.signal,
+    signal: controller.signal,
     off() {
-      process.off('SIGINT', heard)
-      process.off('SIGTERM', heard)
+      process.off('SIGINT', onSignal)
+      process.off('SIGTERM', onSignal)
     }
   }
 }

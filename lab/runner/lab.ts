@@ -4,20 +4,20 @@ import { createServer } from 'node:net'
 import { dirname, join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
-import { CommandError, type CommandOptions, docker } from './docker.ts'
-import { DATABASE_VIRTUAL_OCTET, type Host, isHost, OCTETS, WEB_VIRTUAL_OCTET } from './network.ts'
-import { publishedAt } from './published.ts'
-import { COMPOSE, HEALED, HEALTH_LOOK, SITE_READY } from './timeouts.ts'
-import { waitFor } from './waiting.ts'
+import { CommandError, type CommandOptions, runDocker } from './docker.ts'
+import { DATABASE_VIRTUAL_IP_OCTET, HOST_OCTETS, type Host, isHost, WEB_VIRTUAL_IP_OCTET } from './network.ts'
+import { getPublishedEndpoints } from './published.ts'
+import { COMPOSE_TIMEOUT_MS, HEAL_TIMEOUT_MS, HEALTH_CHECK_TIMEOUT_MS, SITE_READY_TIMEOUT_MS } from './timeouts.ts'
+import { pollUntil } from './waiting.ts'
 
 export const LAB_DIR = dirname(dirname(fileURLToPath(import.meta.url)))
 export const ROOT_DIR = dirname(LAB_DIR)
 /** What runs once at the start of a scenario, and is no host. */
-const ONCE: ReadonlySet<string> = new Set(['migrate', 'deploy'])
+const ONE_OFF_SERVICES: ReadonlySet<string> = new Set(['migrate', 'deploy'])
 const DEFAULT_NET = '172.30.1'
 
 /** What one answer of the site looks like from the client's machine. */
-export interface SiteAnswer {
+export interface SiteResponse {
   status: number
   headers: Record<string, string>
   body: string
@@ -47,7 +47,7 @@ export class Lab {
     const variables = { ...readEnvFile(this.#envFile), ...overrides }
     this.#env = { LAB_NET: this.net, LAB_NAME: this.project, ...overrides }
     this.hosts = (variables.COMPOSE_PROFILES ?? '').split(',').filter(isHost)
-    this.siteOctet = Number(variables.SITE_OCTET ?? WEB_VIRTUAL_OCTET)
+    this.siteOctet = Number(variables.SITE_OCTET ?? WEB_VIRTUAL_IP_OCTET)
     this.hasHttps = this.hosts.includes('haproxy01') && variables.WEB_HAPROXY_CONFIG === undefined
   }
 
@@ -56,15 +56,15 @@ export class Lab {
   }
 
   get webVirtualAddress(): string {
-    return `${this.net}.${WEB_VIRTUAL_OCTET}`
+    return `${this.net}.${WEB_VIRTUAL_IP_OCTET}`
   }
 
   get databaseVirtualAddress(): string {
-    return `${this.net}.${DATABASE_VIRTUAL_OCTET}`
+    return `${this.net}.${DATABASE_VIRTUAL_IP_OCTET}`
   }
 
   address(host: Host): string {
-    return `${this.net}.${OCTETS[host]}`
+    return `${this.net}.${HOST_OCTETS[host]}`
   }
 
   container(host: Host): string {
@@ -72,97 +72,97 @@ export class Lab {
   }
 
   compose(args: string[], options: CommandOptions = {}): Promise<string> {
-    return docker(['compose', '--project-directory', ROOT_DIR, '--env-file', this.#envFile, ...args], {
-      timeoutMs: COMPOSE,
+    return runDocker(['compose', '--project-directory', ROOT_DIR, '--env-file', this.#envFile, ...args], {
+      timeoutMs: COMPOSE_TIMEOUT_MS,
       ...options,
       env: { ...this.#env, ...options.env }
     })
   }
 
   exec(host: Host, command: string[], options?: CommandOptions): Promise<string> {
-    return docker(['exec', this.container(host), ...command], options)
+    return runDocker(['exec', this.container(host), ...command], options)
   }
 
   /** The lab whose containers are running, broken ones aside: of the smallest scenario that has them all. */
   static async findRunning(scenarios: readonly string[]): Promise<Lab | undefined> {
     const labs = scenarios.map(scenario => new Lab(scenario)).sort((a, b) => a.hosts.length - b.hosts.length)
-    const [any] = labs
-    if (!any) return undefined
-    const running = [...(await any.#running())].filter(host => !ONCE.has(host))
+    const [smallest] = labs
+    if (!smallest) return undefined
+    const running = [...(await smallest.#listRunningServices())].filter(host => !ONE_OFF_SERVICES.has(host))
     if (running.length === 0) return undefined
     return labs.find(lab => running.every(host => lab.hosts.includes(host as Host)))
   }
 
   /** True when the containers of this scenario, and of no other, are running. */
   async isUp(): Promise<boolean> {
-    const running = await this.#running()
-    for (const host of ONCE) running.delete(host)
+    const running = await this.#listRunningServices()
+    for (const host of ONE_OFF_SERVICES) running.delete(host)
     return this.hosts.every(host => running.has(host)) && [...running].every(host => this.hosts.includes(host as Host))
   }
 
-  async #running(): Promise<Set<string>> {
-    const out = await docker([
+  async #listRunningServices(): Promise<Set<string>> {
+    const output = await runDocker([
       'ps',
       '--filter',
       `label=com.docker.compose.project=${this.project}`,
       '--format',
       '{{.Names}}'
     ])
-    const names = out.split('\n').filter(Boolean)
+    const names = output.split('\n').filter(Boolean)
     return new Set(names.map(name => name.slice(this.project.length + 1, -2)))
   }
 
   /** Starts the scenario and waits until the site is ready. Another scenario of this lab is taken down first, data kept. */
-  async up(say: (text: string) => void, signal?: AbortSignal): Promise<void> {
-    const running = await this.#running()
-    if ([...running].some(host => !ONCE.has(host) && !this.hosts.includes(host as Host))) {
-      say('taking the other scenario down')
+  async up(report: (text: string) => void, signal?: AbortSignal): Promise<void> {
+    const running = await this.#listRunningServices()
+    if ([...running].some(host => !ONE_OFF_SERVICES.has(host) && !this.hosts.includes(host as Host))) {
+      report('taking the other scenario down')
       await this.down()
     }
     if (running.size === 0) await this.#checkPorts()
-    say(`starting ${this.hosts.length} hosts`)
+    report(`starting ${this.hosts.length} hosts`)
     await this.compose(['up', '--detach', '--remove-orphans', '--quiet-pull'], {
-      onLine: line => process.env.LAB_VERBOSE && say(line),
+      onLine: line => process.env.LAB_VERBOSE && report(line),
       signal
     })
-    await this.waitForSite(say, signal)
+    await this.waitForSite(report, signal)
   }
 
-  async waitForSite(say: (text: string) => void, signal?: AbortSignal): Promise<void> {
-    const until = Date.now() + SITE_READY
+  async waitForSite(report: (text: string) => void, signal?: AbortSignal): Promise<void> {
+    const deadline = Date.now() + SITE_READY_TIMEOUT_MS
     const startedAt = Date.now()
     let last = ''
     // Once healthy, a host is not asked again until all are: looking costs more than being.
-    const done = new Set<Host>()
-    while (Date.now() < until && !signal?.aborted) {
+    const healthy = new Set<Host>()
+    while (Date.now() < deadline && !signal?.aborted) {
       const waitingFor: string[] = []
       for (const host of this.hosts) {
-        if (!done.has(host) && (await this.isHealthy(host))) done.add(host)
-        if (!done.has(host)) waitingFor.push(host)
+        if (!healthy.has(host) && (await this.isHealthy(host))) healthy.add(host)
+        if (!healthy.has(host)) waitingFor.push(host)
       }
       if (waitingFor.length === 0) {
-        const answer = await this.get('/health/ready').catch(() => undefined)
-        if (answer?.status === 200) {
-          say(`ready after ${Math.round((Date.now() - startedAt) / 1000)} s`)
+        const response = await this.get('/health/ready').catch(() => undefined)
+        if (response?.status === 200) {
+          report(`ready after ${Math.round((Date.now() - startedAt) / 1000)} s`)
           return
         }
         waitingFor.push('the site')
       }
       const text = waitingFor.join(', ')
-      if (text !== last) say(`waiting for ${text}`)
+      if (text !== last) report(`waiting for ${text}`)
       last = text
       await sleep(1_000)
     }
-    for (const host of this.hosts) if (!done.has(host)) say(`${host} said last: ${await this.#lastWords(host)}`)
+    for (const host of this.hosts) if (!healthy.has(host)) report(`${host} said last: ${await this.#readLogTail(host)}`)
     throw new Error(
-      `not ready within ${SITE_READY / 1000} s: waiting for ${last}. See: docker logs ${this.project}-HOST-1`
+      `not ready within ${SITE_READY_TIMEOUT_MS / 1000} s: waiting for ${last}. See: docker logs ${this.project}-HOST-1`
     )
   }
 
   /** The end of a host's log, as its containers may be gone before anybody reads it. */
-  async #lastWords(host: Host): Promise<string> {
-    const said = await this.compose(['logs', '--no-color', '--no-log-prefix', '--tail', '5', host]).catch(String)
-    return said.replaceAll('\u001b[2K', '').trim() || 'nothing'
+  async #readLogTail(host: Host): Promise<string> {
+    const log = await this.compose(['logs', '--no-color', '--no-log-prefix', '--tail', '5', host]).catch(String)
+    return log.replaceAll('\u001b[2K', '').trim() || 'nothing'
   }
 
   /** What every host of the lab has said, with the times. */
@@ -180,25 +180,25 @@ export class Lab {
       // After hosts were cut off and killed the engine may keep an endpoint that nothing belongs to any more. The network
       // then stays, empty, for the next time; everything else is gone, which is what was asked for.
       if (!(error instanceof CommandError) || !error.output.includes('has active endpoints')) throw error
-      if ((await docker(['ps', '--all', '--quiet', '--filter', label])).trim()) throw error
+      if ((await runDocker(['ps', '--all', '--quiet', '--filter', label])).trim()) throw error
     })
     if (!withData) return
-    const volumes = (await docker(['volume', 'ls', '--quiet', '--filter', label])).split('\n').filter(Boolean)
-    if (volumes.length > 0) await docker(['volume', 'rm', ...volumes])
+    const volumes = (await runDocker(['volume', 'ls', '--quiet', '--filter', label])).split('\n').filter(Boolean)
+    if (volumes.length > 0) await runDocker(['volume', 'rm', ...volumes])
   }
 
   /** In service, not merely running. False also when the host does not exist. */
   async isHealthy(host: Host): Promise<boolean> {
-    const command = healthCommand(host)
+    const command = getHealthCommand(host)
     if (!command) return true
-    return this.exec(host, command, { timeoutMs: HEALTH_LOOK }).then(
+    return this.exec(host, command, { timeoutMs: HEALTH_CHECK_TIMEOUT_MS }).then(
       () => true,
       () => false
     )
   }
 
   async waitUntilHealthy(host: Host): Promise<void> {
-    await waitFor(`${host} in service`, HEALED, () => this.isHealthy(host), LOOK_EVERY_MS)
+    await pollUntil(`${host} in service`, HEAL_TIMEOUT_MS, () => this.isHealthy(host), HOST_POLL_INTERVAL_MS)
   }
 
   /**
@@ -221,33 +221,33 @@ export class Lab {
   async get(
     path: string,
     options: { accept?: string; host?: string; headers?: Record<string, string> } = {}
-  ): Promise<SiteAnswer> {
+  ): Promise<SiteResponse> {
     const url = `${options.host ? `http://${options.host}` : this.site}${path}`
     const { accept = 'application/json', headers = {} } = options
-    const out = await this.exec('client', ['node', '/lab/workload/get.ts', url, accept, JSON.stringify(headers)])
-    return JSON.parse(out) as SiteAnswer
+    const output = await this.exec('client', ['node', '/lab/workload/get.ts', url, accept, JSON.stringify(headers)])
+    return JSON.parse(output) as SiteResponse
   }
 
   /** The hosts, of those given, whose interface carries the address now. */
-  async holders(address: string, hosts: readonly Host[]): Promise<Host[]> {
-    const found: Host[] = []
+  async findAddressHolders(address: string, hosts: readonly Host[]): Promise<Host[]> {
+    const holders: Host[] = []
     for (const host of hosts) {
-      const out = await this.exec(host, ['ip', '-4', '-brief', 'address', 'show', 'dev', 'eth0']).catch(() => '')
-      if (out.split(/\s+/).some(text => text.split('/')[0] === address)) found.push(host)
+      const output = await this.exec(host, ['ip', '-4', '-brief', 'address', 'show', 'dev', 'eth0']).catch(() => '')
+      if (output.split(/\s+/).some(text => text.split('/')[0] === address)) holders.push(host)
     }
-    return found
+    return holders
   }
 
   /** A long-running command inside a host; its input and output are open. */
-  spawnIn(host: Host, command: string[], user?: string): ChildProcess {
-    const as = user === undefined ? [] : ['--user', user]
-    return spawn('docker', ['exec', '--interactive', ...as, this.container(host), ...command], { detached: true })
+  spawnOnHost(host: Host, command: string[], user?: string): ChildProcess {
+    const userArgs = user === undefined ? [] : ['--user', user]
+    return spawn('docker', ['exec', '--interactive', ...userArgs, this.container(host), ...command], { detached: true })
   }
 
   async #checkPorts(): Promise<void> {
     if (!this.hosts.includes('door')) return
-    for (const { variable, port, address } of publishedAt().ports) {
-      const problem = await tryPort(port, address)
+    for (const { variable, port, address } of getPublishedEndpoints().ports) {
+      const problem = await findListenError(port, address)
       if (problem === 'EADDRNOTAVAIL') throw new Error(`LAB_ADDRESS: ${address} is no address of this computer`)
       if (problem === undefined) continue
       throw new Error(
@@ -258,9 +258,9 @@ export class Lab {
 }
 
 /** For what costs a `docker exec` each time, while shoppers share the processors with it. */
-export const LOOK_EVERY_MS = 1_000
+export const HOST_POLL_INTERVAL_MS = 1_000
 
-function healthCommand(host: Host): string[] | undefined {
+function getHealthCommand(host: Host): string[] | undefined {
   if (/^web\d/.test(host)) {
     // As `carrinho healthcheck --ready`, without starting a Node process for each look.
     return [
@@ -291,7 +291,7 @@ function healthCommand(host: Host): string[] | undefined {
 }
 
 /** Why nobody can listen there; undefined: somebody can. */
-function tryPort(port: number, address: string): Promise<string | undefined> {
+function findListenError(port: number, address: string): Promise<string | undefined> {
   return new Promise(resolve => {
     const server = createServer()
     server.once('error', ({ code }: NodeJS.ErrnoException) => resolve(code ?? 'unknown'))
@@ -303,8 +303,8 @@ function tryPort(port: number, address: string): Promise<string | undefined> {
 export function readEnvFile(file: string): Record<string, string> {
   const variables: Record<string, string> = {}
   for (const line of readFileSync(file, 'utf8').split('\n')) {
-    const found = /^([A-Z_]+)=(.*)$/.exec(line.trim())
-    if (found) variables[found[1] as string] = (found[2] as string).replace(/^"(.*)"$/, '$1')
+    const match = /^([A-Z_]+)=(.*)$/.exec(line.trim())
+    if (match) variables[match[1] as string] = (match[2] as string).replace(/^"(.*)"$/, '$1')
   }
   return variables
 }

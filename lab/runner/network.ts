@@ -1,5 +1,5 @@
 /** Last octets, as in the report. */
-export const OCTETS = {
+export const HOST_OCTETS = {
   web01: 180,
   web02: 181,
   web03: 188,
@@ -26,9 +26,9 @@ export const OCTETS = {
   door: 5
 } as const
 
-export type Host = keyof typeof OCTETS
+export type Host = keyof typeof HOST_OCTETS
 
-export const WEB_VIRTUAL_OCTET = 200
-export const DATABASE_VIRTUAL_OCTET = 250
+export const WEB_VIRTUAL_IP_OCTET = 200
+export const DATABASE_VIRTUAL_IP_OCTET = 250
 
-export const isHost = (name: string): name is Host => Object.hasOwn(OCTETS, name)
+export const isHost = (name: string): name is Host => Object.hasOwn(HOST_OCTETS, name)

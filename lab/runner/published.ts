@@ -1,12 +1,12 @@
 import { networkInterfaces } from 'node:os'
 
 /** Where this computer publishes the lab, as docker-compose.yml does. */
-export function publishedAt(env: NodeJS.ProcessEnv = process.env) {
+export function getPublishedEndpoints(env: NodeJS.ProcessEnv = process.env) {
   const { LAB_ADDRESS, LAB_PORT = '8080', LAB_HTTPS_PORT = '8443', LAB_STATS_PORT = '9999' } = env
-  const name = LAB_ADDRESS ?? 'localhost'
+  const hostname = LAB_ADDRESS ?? 'localhost'
   return {
-    site: `http://${name}:${LAB_PORT}`,
-    https: `https://${name}:${LAB_HTTPS_PORT}`,
+    site: `http://${hostname}:${LAB_PORT}`,
+    https: `https://${hostname}:${LAB_HTTPS_PORT}`,
     statistics: `http://localhost:${LAB_STATS_PORT}/stats`,
     /** What has to be free on this computer before the lab starts. */
     ports: [
@@ -18,7 +18,7 @@ export function publishedAt(env: NodeJS.ProcessEnv = process.env) {
 }
 
 /** This computer's addresses in the networks around it; those of containers are called otherwise. */
-export const ownAddresses = (): string[] =>
+export const getLanAddresses = (): string[] =>
   Object.entries(networkInterfaces())
     .filter(([name]) => !/^(docker|br-|veth)/.test(name))
     .flatMap(([, addresses = []]) => addresses)
@@ -26,8 +26,8 @@ export const ownAddresses = (): string[] =>
     .map(({ address }) => address)
 
 /** What a phone or a computer has to be told before it trusts the lab's HTTPS, a line each. */
-export function describeHttps(scenario: string, env: NodeJS.ProcessEnv = process.env): string[] {
-  const { site, https } = publishedAt(env)
+export function getHttpsInstructions(scenario: string, env: NodeJS.ProcessEnv = process.env): string[] {
+  const { site, https } = getPublishedEndpoints(env)
   return [
     `by HTTPS: ${https}, on devices that trust the lab's own authority: ${site}/lab.crt`,
     '  Android: open that; Settings > Security > Encryption & credentials > Install a certificate > CA certificate',
@@ -35,7 +35,7 @@ export function describeHttps(scenario: string, env: NodeJS.ProcessEnv = process
     ...(env.LAB_ADDRESS
       ? []
       : [
-          `  phones reach this computer after LAB_ADDRESS=${ownAddresses()[0] ?? 'ITS_ADDRESS'} npm run lab -- up ${scenario}`
+          `  phones reach this computer after LAB_ADDRESS=${getLanAddresses()[0] ?? 'ITS_ADDRESS'} npm run lab -- up ${scenario}`
         ])
   ]
 }

@@ -1,4 +1,4 @@
-import type { Stage } from './context.ts'
+import type { ScenarioContext } from './context.ts'
 
 /** One experiment. Its env file beside it says which hosts take part. */
 export interface Scenario {
@@ -6,5 +6,5 @@ export interface Scenario {
   title: string
   /** The document and the experiment that it reproduces. */
   source: string
-  run(stage: Stage): Promise<void>
+  run(context: ScenarioContext): Promise<void>
 }

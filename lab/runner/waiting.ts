@@ -1,22 +1,23 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 
 /** Asks until the answer is yes. @throws when it is not within the budget */
-export async function waitFor(
-  what: string,
-  budgetMs: number,
-  isSo: () => Promise<boolean>,
-  everyMs = 250
+export async function pollUntil(
+  description: string,
+  timeoutMs: number,
+  condition: () => Promise<boolean>,
+  intervalMs = 250
 ): Promise<number> {
   const startedAt = Date.now()
-  while (!(await isSo())) {
-    if (Date.now() - startedAt > budgetMs) throw new Error(`${what}: not within ${Math.round(budgetMs / 1000)} s`)
-    await sleep(everyMs)
+  while (!(await condition())) {
+    if (Date.now() - startedAt > timeoutMs)
+      throw new Error(`${description}: not within ${Math.round(timeoutMs / 1000)} s`)
+    await sleep(intervalMs)
   }
   return Date.now() - startedAt
 }
 
 /** The promise's value, or undefined when it takes longer. */
-export async function within<T>(ms: number, promise: Promise<T>): Promise<T | undefined> {
+export async function awaitWithTimeout<T>(ms: number, promise: Promise<T>): Promise<T | undefined> {
   const timer = new AbortController()
   try {
     return await Promise.race([promise, sleep(ms, undefined, { signal: timer.signal })])

@@ -1,26 +1,26 @@
-import { kill } from '../faults/index.ts'
-import { ifReached, type Stage } from '../runner/context.ts'
+import { killHosts } from '../faults/index.ts'
+import { orUndefined, type ScenarioContext } from '../runner/context.ts'
 import type { Host } from '../runner/network.ts'
 import type { Scenario } from '../runner/scenario.ts'
-import { STATE_REACHED } from '../runner/timeouts.ts'
-import { claimForgeriesDropped, claimNothingLost, claimSurvived } from '../trials/common-checks.ts'
-import type { Line } from '../workload/history.ts'
+import { STATE_TIMEOUT_MS } from '../runner/timeouts.ts'
+import { checkFaultSurvived, checkForgedHeadersDropped, checkNothingLost } from '../trials/common-checks.ts'
+import type { RequestRecord } from '../workload/history.ts'
 
 /** The one that stands by first: settings are changed in this order. */
 const APACHES: Host[] = ['apache02', 'apache01']
 /** Three adverts of a second each, the skew, and a lost packet's second. */
 const SURVIVED_WITHIN_MS = 7_000
 
-const findHolder = (stage: Stage) => stage.findHolder(stage.lab.webVirtualAddress, APACHES)
+const findHolder = (context: ScenarioContext) => context.waitForAddressHolder(context.lab.webVirtualAddress, APACHES)
 
 /** The web servers that answered each customer. */
-function serversByCustomer(lines: readonly Line[]): Map<string, Set<string>> {
+function groupServersByCustomer(requests: readonly RequestRecord[]): Map<string, Set<string>> {
   const servers = new Map<string, Set<string>>()
-  for (const line of lines) {
-    if (line.who === 'probe' || line.outcome !== 'ok' || !line.server) continue
+  for (const request of requests) {
+    if (request.who === 'probe' || request.outcome !== 'ok' || !request.server) continue
     // The session begins with the answer to the sign-up: before it there is nothing to stick to.
-    if (line.what === 'signup') continue
-    servers.set(line.who, (servers.get(line.who) ?? new Set()).add(line.server))
+    if (request.what === 'signup') continue
+    servers.set(request.who, (servers.get(request.who) ?? new Set()).add(request.server))
   }
   return servers
 }
@@ -29,100 +29,108 @@ export const scenario: Scenario = {
   number: '07',
   title: 'Two Apache balancers with Keepalived: sticky sessions, and what happens when the sticky server dies',
   source: 'The Keepalived + Apache document',
-  async run(stage) {
-    const { lab } = stage
-    stage.explain(
+  async run(context) {
+    const { lab } = context
+    context.explain(
       `apache01 (priority 51) and apache02 (50) share ${lab.webVirtualAddress}; mod_proxy_balancer reads the route at the end of the session's cookie`
     )
-    await claimForgeriesDropped(stage)
-    stage.predict('Sticky: each customer stays with the web server that made the session')
-    await stage.startWorkload()
+    await checkForgedHeadersDropped(context)
+    context.predict('Sticky: each customer stays with the web server that made the session')
+    await context.startWorkload()
     const stickyFrom = Date.now()
-    await stage.pause(5_000)
-    const sticky = serversByCustomer(stage.history.filter(line => line.at > stickyFrom))
-    const faithful = [...sticky.values()].filter(servers => servers.size === 1).length
-    stage.claim(
+    await context.pause(5_000)
+    const sticky = groupServersByCustomer(context.history.filter(request => request.at > stickyFrom))
+    const stickyCount = [...sticky.values()].filter(servers => servers.size === 1).length
+    context.check(
       'with stickysession each customer meets one web server',
-      sticky.size === 6 && faithful === sticky.size,
-      `${faithful} of ${sticky.size} customers`
+      sticky.size === 6 && stickyCount === sticky.size,
+      `${stickyCount} of ${sticky.size} customers`
     )
 
-    const customersOf = (server: string) => [...sticky].filter(([, servers]) => servers.has(server)).map(([who]) => who)
+    const getCustomers = (server: string) =>
+      [...sticky].filter(([, servers]) => servers.has(server)).map(([customer]) => customer)
     // The one with more customers: how they fall is Apache's choice.
-    const [doomed, other]: [Host, Host] =
-      customersOf('web01').length >= customersOf('web02').length ? ['web01', 'web02'] : ['web02', 'web01']
-    const stuck = customersOf(doomed)
-    stage.predict(
-      `${doomed} dies with the ${stuck.length} sessions that stick to it. They are in the database: ${other} goes on with them`
+    const [victim, other]: [Host, Host] =
+      getCustomers('web01').length >= getCustomers('web02').length ? ['web01', 'web02'] : ['web02', 'web01']
+    const victimCustomers = getCustomers(victim)
+    context.predict(
+      `${victim} dies with the ${victimCustomers.length} sessions that stick to it. They are in the database: ${other} goes on with them`
     )
-    const before = stage.history.length
-    const died = await stage.break(kill(doomed), {
+    const before = context.history.length
+    const webServerKill = await context.runFault(killHosts(victim), {
       holdMs: 8_000,
       holdUntilServed: true,
-      why: `Whoever stuck to ${doomed} waited until Apache gave up connecting to it, 1 s at most (connectiontimeout), and was sent to ${other}, as nofailover=Off allows. Apache then leaves ${doomed} alone for 5 s (retry) before it tries it again`
+      explanation: `Whoever stuck to ${victim} waited until Apache gave up connecting to it, 1 s at most (connectiontimeout), and was sent to ${other}, as nofailover=Off allows. Apache then leaves ${victim} alone for 5 s (retry) before it tries it again`
     })
     // Apache sends a request again only when it could not connect: what was under way on the dead server gets its 502.
-    claimSurvived(stage, died, { withinMs: SURVIVED_WITHIN_MS, mayFail: 'in flight' })
-    const since = stage.history.slice(before)
-    const moved = stuck.filter(who =>
-      since.some(line => line.who === who && line.server === other && line.outcome === 'ok')
+    checkFaultSurvived(context, webServerKill, { withinMs: SURVIVED_WITHIN_MS, mayFail: 'in flight' })
+    const laterRequests = context.history.slice(before)
+    const moved = victimCustomers.filter(customer =>
+      laterRequests.some(request => request.who === customer && request.server === other && request.outcome === 'ok')
     )
-    const asked = since.filter(line => line.loggedOut).length
-    stage.claim(
+    const loginPrompts = laterRequests.filter(request => request.loggedOut).length
+    context.check(
       'the customers of the dead sticky server go on, signed in, on the other',
-      stuck.length > 0 && moved.length === stuck.length && asked === 0,
-      `${moved.length} of ${stuck.length} moved from ${doomed} to ${other}, ${asked} were asked to log in`
+      victimCustomers.length > 0 && moved.length === victimCustomers.length && loginPrompts === 0,
+      `${moved.length} of ${victimCustomers.length} moved from ${victim} to ${other}, ${loginPrompts} were asked to log in`
     )
 
-    stage.predict('apache01 dies: after three silent seconds and the skew apache02 takes the address')
-    const first = await findHolder(stage)
-    let taken: Host | undefined
-    let takenMs: number | undefined
-    const fault = await stage.break(kill(first), {
+    context.predict('apache01 dies: after three silent seconds and the skew apache02 takes the address')
+    const first = await findHolder(context)
+    let newHolder: Host | undefined
+    let takeoverMs: number | undefined
+    const fault = await context.runFault(killHosts(first), {
       holdMs: SURVIVED_WITHIN_MS + 1_000,
       holdUntilServed: true,
-      during: async () => {
+      duringFault: async () => {
         const others = APACHES.filter(host => host !== first)
-        const isTaken = async () => {
-          taken = (await lab.holders(lab.webVirtualAddress, others))[0]
-          return taken !== undefined
+        const hasNewHolder = async () => {
+          newHolder = (await lab.findAddressHolders(lab.webVirtualAddress, others))[0]
+          return newHolder !== undefined
         }
-        takenMs = await ifReached(stage.waitFor('the other Apache holds the address', STATE_REACHED, isTaken))
+        takeoverMs = await orUndefined(
+          context.waitFor('the other Apache holds the address', STATE_TIMEOUT_MS, hasNewHolder)
+        )
       },
-      why: 'The adverts are all that is listened to. apache02 takes the address when three are missing, at one a second, and its skew of (256 - 50) / 256 s is over: about 3.8 s after the last one'
+      explanation:
+        'The adverts are all that is listened to. apache02 takes the address when three are missing, at one a second, and its skew of (256 - 50) / 256 s is over: about 3.8 s after the last one'
     })
-    claimSurvived(stage, fault, { withinMs: SURVIVED_WITHIN_MS, mayFail: 'in flight' })
-    stage.claim(
+    checkFaultSurvived(context, fault, { withinMs: SURVIVED_WITHIN_MS, mayFail: 'in flight' })
+    context.check(
       'Keepalived moves the address between the Apaches',
-      takenMs !== undefined && taken !== first,
-      takenMs === undefined
+      takeoverMs !== undefined && newHolder !== first,
+      takeoverMs === undefined
         ? `${first} held it, and then nobody`
-        : `from ${first} to ${taken}, ${takenMs} ms after the kill`
+        : `from ${first} to ${newHolder}, ${takeoverMs} ms after the kill`
     )
-    await stage.waitFor(`${first} is preempted back`, STATE_REACHED, async () => (await findHolder(stage)) === first)
+    await context.waitFor(
+      `${first} is preempted back`,
+      STATE_TIMEOUT_MS,
+      async () => (await findHolder(context)) === first
+    )
 
-    stage.explain('Without stickysession: every request may go to either server')
-    await stage.reconfigure({ STICKY: '' }, APACHES)
-    await findHolder(stage)
-    await stage.pause(2_000)
-    const looseFrom = Date.now()
-    let loose = new Map<string, Set<string>>()
-    let wandering = 0
+    context.explain('Without stickysession: every request may go to either server')
+    await context.reconfigure({ STICKY: '' }, APACHES)
+    await findHolder(context)
+    await context.pause(2_000)
+    const nonStickyFrom = Date.now()
+    let nonSticky = new Map<string, Set<string>>()
+    let servedByBoth = 0
     // Sticky customers would not meet both, however long one waits.
-    await ifReached(
-      stage.waitFor('the customers have met both', STATE_REACHED, async () => {
-        loose = serversByCustomer(stage.history.filter(line => line.at > looseFrom))
-        wandering = [...loose.values()].filter(servers => servers.size === 2).length
-        return wandering === 6
+    await orUndefined(
+      context.waitFor('the customers have met both', STATE_TIMEOUT_MS, async () => {
+        nonSticky = groupServersByCustomer(context.history.filter(request => request.at > nonStickyFrom))
+        servedByBoth = [...nonSticky.values()].filter(servers => servers.size === 2).length
+        return servedByBoth === 6
       })
     )
-    stage.claim(
+    context.check(
       'without it the customers meet both, and are signed in on both',
-      loose.size === 6 && wandering === 6,
-      `${wandering} of ${loose.size} customers met both`
+      nonSticky.size === 6 && servedByBoth === 6,
+      `${servedByBoth} of ${nonSticky.size} customers met both`
     )
 
-    await stage.stopWorkload()
-    await claimNothingLost(stage)
+    await context.stopWorkload()
+    await checkNothingLost(context)
   }
 }

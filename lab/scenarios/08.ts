@@ -1,132 +1,142 @@
-import { countBy } from '../checker/statistics.ts'
-import { kill } from '../faults/index.ts'
+import { countSuccessesBy } from '../checker/statistics.ts'
+import { killHosts } from '../faults/index.ts'
 import {
-  findHostsOfPostgres,
-  findPrimaries,
-  findWatchful,
-  PGPOOLS,
+  findPostgresPrimaries,
+  PGPOOL_HOSTS,
   POSTGRES_HOSTS,
-  queryPostgres,
-  waitForAllAttached
+  tryQueryPostgres,
+  waitForAllPgpoolBackends,
+  waitForPgpoolHeartbeats,
+  waitForPostgresRoles
 } from '../probes/postgres.ts'
 import type { FaultRecord } from '../report/result.ts'
-import { ifReached, type Stage } from '../runner/context.ts'
+import { orUndefined, type ScenarioContext } from '../runner/context.ts'
 import type { Host } from '../runner/network.ts'
 import type { Scenario } from '../runner/scenario.ts'
-import { STATE_REACHED } from '../runner/timeouts.ts'
-import { claimForgeriesDropped, claimNothingLost, claimSurvived } from '../trials/common-checks.ts'
-import { claimHostsStartAgain } from '../trials/postgres-starts.ts'
-import { isWrite } from '../workload/history.ts'
+import { STATE_TIMEOUT_MS } from '../runner/timeouts.ts'
+import { checkFaultSurvived, checkForgedHeadersDropped, checkNothingLost } from '../trials/common-checks.ts'
+import { checkPostgresRestarts } from '../trials/postgres-starts.ts'
+import { isWriteAction } from '../workload/history.ts'
 
 /** The primary's death, and that of a pgpool. */
-const PRIMARY_WITHIN_MS = 8_000
-const POOL_WITHIN_MS = 3_000
+const PRIMARY_FAILOVER_TARGET_MS = 8_000
+const PGPOOL_FAILOVER_TARGET_MS = 3_000
 
 export const scenario: Scenario = {
   number: '08',
   title: 'The same application on PostgreSQL: hot standbys behind pgpool, and the primary dies',
   source: 'The pgpool, PostgreSQL and GlusterFS document',
-  async run(stage) {
-    const { lab } = stage
-    stage.explain(
+  async run(context) {
+    const { lab } = context
+    context.explain(
       `web01|02 → ${lab.databaseVirtualAddress}, held by one of pgpool01–03 → pg01–03; commits wait for one standby`
     )
-    const { primary } = await findHostsOfPostgres(stage)
+    const { primary } = await waitForPostgresRoles(context)
     let standbys = ''
-    await ifReached(
-      stage.waitFor('two standbys receive', STATE_REACHED, async () => {
-        standbys = await queryPostgres(
-          stage,
+    await orUndefined(
+      context.waitFor('two standbys receive', STATE_TIMEOUT_MS, async () => {
+        standbys = await tryQueryPostgres(
+          context,
           primary,
           "select string_agg(application_name, ', ' order by application_name) from pg_stat_replication where state = 'streaming'"
         )
         return standbys.split(', ').length === 2
       })
     )
-    stage.claim(
+    context.check(
       'one primary, two standbys that receive from it',
       standbys.split(', ').length === 2,
       `primary ${primary}, standbys ${standbys}`
     )
-    const first = await ifReached(stage.findHolder(lab.databaseVirtualAddress, PGPOOLS))
-    stage.claim("one pgpool holds the database's address", first !== undefined, first ?? 'none, or more than one')
-
-    const watchful = await findWatchful(stage)
-    stage.claim(
-      "each pgpool hears the others' heartbeats, and would miss one that stands still",
-      watchful.length === PGPOOLS.length,
-      watchful.join(', ') || 'none does'
+    const initialHolder = await orUndefined(context.waitForAddressHolder(lab.databaseVirtualAddress, PGPOOL_HOSTS))
+    context.check(
+      "one pgpool holds the database's address",
+      initialHolder !== undefined,
+      initialHolder ?? 'none, or more than one'
     )
 
-    await claimSlowChange(stage)
-    await claimForgeriesDropped(stage)
-    await stage.startWorkload()
-    await stage.pause(6_000)
-    const nodes = countBy(stage.history, 'node')
-    stage.observe(`answers by database node: ${JSON.stringify(nodes)}`)
+    const heartbeatHosts = await waitForPgpoolHeartbeats(context)
+    context.check(
+      "each pgpool hears the others' heartbeats, and would miss one that stands still",
+      heartbeatHosts.length === PGPOOL_HOSTS.length,
+      heartbeatHosts.join(', ') || 'none does'
+    )
 
-    stage.predict(
+    await checkSlowTransaction(context)
+    await checkForgedHeadersDropped(context)
+    await context.startWorkload()
+    await context.pause(6_000)
+    const nodes = countSuccessesBy(context.history, 'node')
+    context.observe(`answers by database node: ${JSON.stringify(nodes)}`)
+
+    context.predict(
       `${primary} dies, and with it every session through pgpool. The pgpools agree, their leader promotes the standby that received most`
     )
     let promoted: Host | undefined
     let tookMs: number | undefined
-    const fault = await stage.break(kill(primary), {
+    const fault = await context.runFault(killHosts(primary), {
       holdMs: 16_000,
       holdUntilServed: true,
-      during: async () => {
+      duringFault: async () => {
         const others = POSTGRES_HOSTS.filter(host => host !== primary)
         const isPromoted = async () => {
-          promoted = (await findPrimaries(stage, others))[0]
+          promoted = (await findPostgresPrimaries(context, others))[0]
           return promoted !== undefined
         }
-        tookMs = await ifReached(stage.waitFor('a standby is primary', STATE_REACHED, isPromoted))
+        tookMs = await orUndefined(context.waitFor('a standby is primary', STATE_TIMEOUT_MS, isPromoted))
       },
-      why: 'A watch beside each pgpool hears of the death and wakes its health check, which sleeps 3 s otherwise; two of three votes, and a standby is promoted. The other one has to follow it before a commit is acknowledged, and the web servers’ sessions are opened anew'
+      explanation:
+        'A watch beside each pgpool hears of the death and wakes its health check, which sleeps 3 s otherwise; two of three votes, and a standby is promoted. The other one has to follow it before a commit is acknowledged, and the web servers’ sessions are opened anew'
     })
-    claimSurvived(stage, fault, { withinMs: PRIMARY_WITHIN_MS })
-    claimWritesReturned(stage, fault, primary)
-    stage.claim(
+    checkFaultSurvived(context, fault, { withinMs: PRIMARY_FAILOVER_TARGET_MS })
+    checkWritesResumed(context, fault, primary)
+    context.check(
       'a standby is promoted',
       tookMs !== undefined && promoted !== primary,
       tookMs === undefined ? 'no standby became primary' : `${promoted}, ${tookMs} ms after the kill`
     )
     let role = ''
-    await ifReached(
-      stage.waitFor(`${primary} is a standby`, STATE_REACHED, async () => {
-        role = await queryPostgres(stage, primary, 'select pg_is_in_recovery()')
+    await orUndefined(
+      context.waitFor(`${primary} is a standby`, STATE_TIMEOUT_MS, async () => {
+        role = await tryQueryPostgres(context, primary, 'select pg_is_in_recovery()')
         return role === 't'
       })
     )
-    stage.claim('the old primary comes back as a standby', role === 't', `pg_is_in_recovery() on ${primary}: ${role}`)
-    const attachedMs = await waitForAllAttached(stage)
-    stage.observe(`pgpool took it back by itself after ${attachedMs} ms more`)
-    const last = (await ifReached(findHostsOfPostgres(stage)))?.primary
-    stage.claim('there is one primary at the end', last !== undefined && last === promoted, last ?? 'none, or more')
+    context.check('the old primary comes back as a standby', role === 't', `pg_is_in_recovery() on ${primary}: ${role}`)
+    const attachedMs = await waitForAllPgpoolBackends(context)
+    context.observe(`pgpool took it back by itself after ${attachedMs} ms more`)
+    const finalPrimary = (await orUndefined(waitForPostgresRoles(context)))?.primary
+    context.check(
+      'there is one primary at the end',
+      finalPrimary !== undefined && finalPrimary === promoted,
+      finalPrimary ?? 'none, or more'
+    )
 
-    stage.predict(
+    context.predict(
       'The pgpool that holds the address dies: Keepalived on the others moves it, and nobody waits for the vote'
     )
-    const holder = await stage.findHolder(lab.databaseVirtualAddress, PGPOOLS)
-    const moved = await stage.break(kill(holder), {
-      under: 'which holds the address',
-      holdMs: POOL_WITHIN_MS + 1_000,
+    const holder = await context.waitForAddressHolder(lab.databaseVirtualAddress, PGPOOL_HOSTS)
+    const holderKill = await context.runFault(killHosts(holder), {
+      variant: 'which holds the address',
+      holdMs: PGPOOL_FAILOVER_TARGET_MS + 1_000,
       holdUntilServed: true,
-      why: 'Every pgpool passes statements on, so any may hold the address, and it moves 0.44 s at most after the last advert. In the document the watchdog’s leader holds it: after its death the others elect another, which takes it, in 2 to 8 s (POOL_KEEPALIVED_CONFIG= shows it)'
+      explanation:
+        'Every pgpool passes statements on, so any may hold the address, and it moves 0.44 s at most after the last advert. In the document the watchdog’s leader holds it: after its death the others elect another, which takes it, in 2 to 8 s (POOL_KEEPALIVED_CONFIG= shows it)'
     })
-    claimSurvived(stage, moved, { withinMs: POOL_WITHIN_MS })
-    stage.predict('A pgpool dies that does not hold it: nobody notices')
-    const now = await stage.findHolder(lab.databaseVirtualAddress, PGPOOLS)
-    const spare = await stage.break(kill(PGPOOLS.find(host => host !== now) as Host), {
-      under: 'which does not hold the address',
-      holdMs: POOL_WITHIN_MS + 1_000,
+    checkFaultSurvived(context, holderKill, { withinMs: PGPOOL_FAILOVER_TARGET_MS })
+    context.predict('A pgpool dies that does not hold it: nobody notices')
+    const newHolder = await context.waitForAddressHolder(lab.databaseVirtualAddress, PGPOOL_HOSTS)
+    const spareKill = await context.runFault(killHosts(PGPOOL_HOSTS.find(host => host !== newHolder) as Host), {
+      variant: 'which does not hold the address',
+      holdMs: PGPOOL_FAILOVER_TARGET_MS + 1_000,
       holdUntilServed: true,
-      why: 'No statement went through it. Two of three are left, a majority: they can still replace a primary'
+      explanation: 'No statement went through it. Two of three are left, a majority: they can still replace a primary'
     })
-    claimSurvived(stage, spare, { withinMs: POOL_WITHIN_MS })
+    checkFaultSurvived(context, spareKill, { withinMs: PGPOOL_FAILOVER_TARGET_MS })
 
-    await stage.stopWorkload()
-    await claimNothingLost(stage)
-    await claimHostsStartAgain(stage)
+    await context.stopWorkload()
+    await checkNothingLost(context)
+    await checkPostgresRestarts(context)
   }
 }
 
@@ -134,7 +144,7 @@ export const scenario: Scenario = {
  * Run on a web server with the application's own connection: pgpool begins a transaction on a standby, too, where nothing follows
  * until its end.
  */
-const SLOW_CHANGE = `
+const SLOW_TRANSACTION_SCRIPT = `
   import { readConfig } from '/app/dist/config.js'
   import { openStore } from '/app/dist/open-store.js'
   import { noEvents } from '/app/dist/events.js'
@@ -147,38 +157,42 @@ const SLOW_CHANGE = `
   process.exit()`
 
 /** Of a transaction that stands still the database lets go after 2 s, and of no other. */
-async function claimSlowChange(stage: Stage): Promise<void> {
+async function checkSlowTransaction(context: ScenarioContext): Promise<void> {
   // A connection may lead to the primary for its reads, too: each of these has a chance of two in three to have a standby.
-  const made = await Promise.all(
+  const results = await Promise.all(
     Array.from({ length: 5 }, () =>
-      stage.lab.exec('web01', ['node', '--input-type=module', '--eval', SLOW_CHANGE]).then(
-        out => ({ isMade: true, told: out.trim() }),
-        error => ({ isMade: false, told: /^.*[eE]rror: .*$/m.exec(String(error))?.[0] ?? String(error) })
+      context.lab.exec('web01', ['node', '--input-type=module', '--eval', SLOW_TRANSACTION_SCRIPT]).then(
+        output => ({ isCommitted: true, message: output.trim() }),
+        error => ({ isCommitted: false, message: /^.*[eE]rror: .*$/m.exec(String(error))?.[0] ?? String(error) })
       )
     )
   )
-  stage.claim(
+  context.check(
     'a change may take longer than the primary lets one stand still',
-    made.every(({ isMade }) => isMade),
-    made.map(({ told }) => told).join('; ')
+    results.every(({ isCommitted }) => isCommitted),
+    results.map(({ message }) => message).join('; ')
   )
 }
 
 /** A commit waits for a standby: writing goes on only when the other one has found the new primary. */
-function claimWritesReturned(stage: Stage, fault: FaultRecord, oldPrimary: Host): void {
-  const from = stage.startedAt + fault.atMs
-  const first = stage.history
-    .filter(line => isWrite(line.what) && line.outcome === 'ok')
+function checkWritesResumed(context: ScenarioContext, fault: FaultRecord, oldPrimary: Host): void {
+  const from = context.startedAt + fault.atMs
+  const firstWriteMs = context.history
+    .filter(request => isWriteAction(request.what) && request.outcome === 'ok')
     // The command that kills takes its time, during which the old primary still answers.
-    .filter(line => line.node !== undefined && line.node !== oldPrimary)
-    .map(line => line.at + line.ms - from)
+    .filter(request => request.node !== undefined && request.node !== oldPrimary)
+    .map(request => request.at + request.ms - from)
     .filter(ms => ms > 0)
     .sort((a, b) => a - b)[0]
-  stage.claim(
+  context.check(
     'writes are acknowledged again before the old primary returns',
-    first !== undefined && first < fault.healingMs - fault.atMs,
-    first === undefined ? 'none was' : `the first ${Math.round(first)} ms after the order to kill`
+    firstWriteMs !== undefined && firstWriteMs < fault.healingMs - fault.atMs,
+    firstWriteMs === undefined ? 'none was' : `the first ${Math.round(firstWriteMs)} ms after the order to kill`
   )
-  if (first !== undefined)
-    stage.figure({ name: 'first write after the primary died', unit: 'ms', values: [Math.round(first)] })
+  if (firstWriteMs !== undefined)
+    context.addMeasurement({
+      name: 'first write after the primary died',
+      unit: 'ms',
+      values: [Math.round(firstWriteMs)]
+    })
 }

@@ -32,9 +32,11 @@ export const scenarios: readonly Scenario[] = [
 ]
 
 /** @throws an Error that names those there are */
-export function findScenario(number: string | undefined): Scenario {
+export function getScenario(number: string | undefined): Scenario {
   const found = scenarios.find(scenario => scenario.number === number)
   if (!found)
-    throw new Error(`no scenario ${number ?? '(which?)'}; there are ${scenarios.map(each => each.number).join(', ')}`)
+    throw new Error(
+      `no scenario ${number ?? '(which?)'}; there are ${scenarios.map(candidate => candidate.number).join(', ')}`
+    )
   return found
 }

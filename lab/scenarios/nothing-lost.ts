@@ -1,111 +1,160 @@
-import { countBy } from '../checker/statistics.ts'
+import { countSuccessesBy } from '../checker/statistics.ts'
 import {
   crashHaproxy,
-  cut,
-  freeze,
-  fullConnections,
-  kill,
+  cutNetwork,
+  cutPower,
+  delayDatabaseStatements,
+  dropPacketsToPeers,
+  exhaustConnections,
+  freezeHosts,
+  killHosts,
+  leaveStaleSurvivor,
   loseQuorum,
-  mute,
-  oldSurvivor,
-  powerCut,
   reloadHaproxy,
-  rolling,
+  restartHostsInTurn,
   runOutOfMemory,
-  slowDatabase,
-  starve,
-  stop,
-  stopKeepalived
+  stopHosts,
+  stopKeepalived,
+  throttleCpu
 } from '../faults/index.ts'
-import { waitForSize } from '../probes/galera.ts'
-import type { Stage } from '../runner/context.ts'
+import { waitForClusterSize } from '../probes/galera.ts'
+import type { ScenarioContext } from '../runner/context.ts'
 import type { Host } from '../runner/network.ts'
 import type { Scenario } from '../runner/scenario.ts'
-import { runTrials, type Trial } from '../trials/trials.ts'
-import { holderOf, webTrials } from '../trials/web-trials.ts'
-import { writeTogether } from '../trials/writers.ts'
+import { type FaultTrial, runFaultTrials } from '../trials/trials.ts'
+import { createAddressHolderSelector, WEB_TIER_TRIALS } from '../trials/web-trials.ts'
+import { runConcurrentWritersTrial } from '../trials/writers.ts'
 
-const databaseBalancer = holderOf('databaseVirtualAddress', ['haproxy03', 'haproxy04'])
+const findDatabaseBalancer = createAddressHolderSelector('databaseVirtualAddress', ['haproxy03', 'haproxy04'])
 /** The node that answered most of late: the other one may have come back so recently that hardly anyone would miss it. */
-const databaseNode = async (stage: Stage): Promise<Host> => {
-  const recent = stage.history.filter(line => line.at > Date.now() - 3_000)
-  const { mariadb01 = 0, mariadb02 = 0 } = countBy(recent, 'node')
+const findBusiestNode = async (context: ScenarioContext): Promise<Host> => {
+  const recent = context.history.filter(request => request.at > Date.now() - 3_000)
+  const { mariadb01 = 0, mariadb02 = 0 } = countSuccessesBy(recent, 'node')
   return mariadb01 > mariadb02 ? 'mariadb01' : 'mariadb02'
 }
 
 /** The figures are those of the table that this project set itself. */
-const trials: Trial[] = [
-  ...webTrials,
-  { row: 'database balancer: kill -9', host: databaseBalancer, fault: kill, failed: 0, pauseMs: 1_500 },
+const trials: FaultTrial[] = [
+  ...WEB_TIER_TRIALS,
   {
-    row: 'database balancer: its HAProxy crashes',
-    host: databaseBalancer,
-    fault: crashHaproxy,
-    failed: 0,
+    name: 'database balancer: kill -9',
+    selectHost: findDatabaseBalancer,
+    fault: killHosts,
+    allowedFailures: 0,
     pauseMs: 1_500
   },
-  { row: 'database balancer: graceful stop', host: databaseBalancer, fault: stop, failed: 0 },
-  { row: 'database balancer: its keepalived stopped', host: databaseBalancer, fault: stopKeepalived, failed: 0 },
-  { row: 'database balancer: frozen', host: databaseBalancer, fault: freeze, failed: 0 },
-  { row: 'database balancer: cut from the network', host: databaseBalancer, fault: cut, failed: 0 },
   {
-    row: 'database balancer: reloaded ten times in a row',
-    host: databaseBalancer,
+    name: 'database balancer: its HAProxy crashes',
+    selectHost: findDatabaseBalancer,
+    fault: crashHaproxy,
+    allowedFailures: 0,
+    pauseMs: 1_500
+  },
+  { name: 'database balancer: graceful stop', selectHost: findDatabaseBalancer, fault: stopHosts, allowedFailures: 0 },
+  {
+    name: 'database balancer: its keepalived stopped',
+    selectHost: findDatabaseBalancer,
+    fault: stopKeepalived,
+    allowedFailures: 0
+  },
+  { name: 'database balancer: frozen', selectHost: findDatabaseBalancer, fault: freezeHosts, allowedFailures: 0 },
+  {
+    name: 'database balancer: cut from the network',
+    selectHost: findDatabaseBalancer,
+    fault: cutNetwork,
+    allowedFailures: 0
+  },
+  {
+    name: 'database balancer: reloaded ten times in a row',
+    selectHost: findDatabaseBalancer,
     fault: reloadHaproxy,
-    failed: 0,
+    allowedFailures: 0,
     holdMs: 0
   },
-  { row: 'database node: graceful stop', host: databaseNode, fault: stop, failed: 0, pauseMs: 500 },
   {
-    row: 'database nodes: rolling restart',
-    fault: () => rolling('mariadb01', 'mariadb02'),
-    failed: 0,
+    name: 'database node: graceful stop',
+    selectHost: findBusiestNode,
+    fault: stopHosts,
+    allowedFailures: 0,
+    pauseMs: 500
+  },
+  {
+    name: 'database nodes: rolling restart',
+    fault: () => restartHostsInTurn('mariadb01', 'mariadb02'),
+    allowedFailures: 0,
     pauseMs: 500,
     holdMs: 0
   },
-  { row: 'database node: kill -9', host: databaseNode, fault: kill, failed: 0, pauseMs: 1_500 },
-  { row: 'database node: frozen', host: databaseNode, fault: freeze, failed: 0, pauseMs: 4_000 },
-  { row: 'database node: cut from the network', host: databaseNode, fault: cut, failed: 0, pauseMs: 4_000 },
-  { row: 'database node: statements delayed 2 s', host: databaseNode, fault: slowDatabase, failed: 0 },
-  { row: 'database node: connection table full', host: databaseNode, fault: fullConnections, failed: 0 },
+  { name: 'database node: kill -9', selectHost: findBusiestNode, fault: killHosts, allowedFailures: 0, pauseMs: 1_500 },
   {
-    row: 'database node: ended for want of memory',
-    host: databaseNode,
+    name: 'database node: frozen',
+    selectHost: findBusiestNode,
+    fault: freezeHosts,
+    allowedFailures: 0,
+    pauseMs: 4_000
+  },
+  {
+    name: 'database node: cut from the network',
+    selectHost: findBusiestNode,
+    fault: cutNetwork,
+    allowedFailures: 0,
+    pauseMs: 4_000
+  },
+  {
+    name: 'database node: statements delayed 2 s',
+    selectHost: findBusiestNode,
+    fault: delayDatabaseStatements,
+    allowedFailures: 0
+  },
+  {
+    name: 'database node: connection table full',
+    selectHost: findBusiestNode,
+    fault: exhaustConnections,
+    allowedFailures: 0
+  },
+  {
+    name: 'database node: ended for want of memory',
+    selectHost: findBusiestNode,
     fault: runOutOfMemory,
-    failed: 0
+    allowedFailures: 0
   },
   {
-    row: 'database node: on 5 % of a processor',
-    host: databaseNode,
-    fault: starve,
-    failed: 0
+    name: 'database node: on 5 % of a processor',
+    selectHost: findBusiestNode,
+    fault: throttleCpu,
+    allowedFailures: 0
   },
-  { row: 'database node: unheard by the others', host: databaseNode, fault: mute, failed: 0 },
+  {
+    name: 'database node: unheard by the others',
+    selectHost: findBusiestNode,
+    fault: dropPacketsToPeers,
+    allowedFailures: 0
+  },
   // Two votes of three: no majority, whatever is done. What counts is that service returns with the node, and nobody types anything.
   {
-    row: 'database node: kill -9 while the arbitrator is silent',
-    host: databaseNode,
+    name: 'database node: kill -9 while the arbitrator is silent',
+    selectHost: findBusiestNode,
     fault: loseQuorum,
     holdMs: 10_000,
     servingWithinMs: 60_000
   },
   // The survivor is there, and must not serve: what was acknowledged last is on the dead one.
   {
-    row: 'database node: kill -9 as the other returns with an old copy',
-    host: databaseNode,
-    fault: oldSurvivor,
+    name: 'database node: kill -9 as the other returns with an old copy',
+    selectHost: findBusiestNode,
+    fault: leaveStaleSurvivor,
     servingWithinMs: 60_000
   },
-  { row: 'power cut of everything', fault: powerCut, holdMs: 1_000, servingWithinMs: 60_000 }
+  { name: 'power cut of everything', fault: cutPower, holdMs: 1_000, servingWithinMs: 60_000 }
 ]
 
 export const scenario: Scenario = {
   number: 'nothing-lost',
   title: 'Nothing lost: every fault, repeated, on MariaDB Galera with an arbitrator',
   source: 'What none of the documents measured',
-  run: async stage => {
-    if (!stage.settings.only) await writeTogether(stage)
+  run: async context => {
+    if (!context.settings.only) await runConcurrentWritersTrial(context)
     // Each fault strikes a whole cluster: a node is served by long before the arbitrator has come back.
-    await runTrials(stage, trials, () => waitForSize(stage, 3))
+    await runFaultTrials(context, trials, () => waitForClusterSize(context, 3))
   }
 }

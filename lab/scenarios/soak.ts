@@ -1,53 +1,62 @@
 import { fitSlope } from '../checker/slope.ts'
 import { median } from '../checker/statistics.ts'
-import { cut, type Fault, freeze, kill, rolling, slowDatabase, stop, stopKeepalived } from '../faults/index.ts'
-import { Interrupted, type Stage } from '../runner/context.ts'
+import {
+  cutNetwork,
+  delayDatabaseStatements,
+  type Fault,
+  freezeHosts,
+  killHosts,
+  restartHostsInTurn,
+  stopHosts,
+  stopKeepalived
+} from '../faults/index.ts'
+import { InterruptedError, type ScenarioContext } from '../runner/context.ts'
 import type { Host } from '../runner/network.ts'
 import type { Scenario } from '../runner/scenario.ts'
-import { STATE_REACHED } from '../runner/timeouts.ts'
-import { claimNothingLost, claimSurvived } from '../trials/common-checks.ts'
+import { STATE_TIMEOUT_MS } from '../runner/timeouts.ts'
+import { checkFaultSurvived, checkNothingLost } from '../trials/common-checks.ts'
 
-const MINUTES = 60
+const DEFAULT_MINUTES = 60
 /** The deadline of a request: nobody sees the page that apologises. */
 const SURVIVED_WITHIN_MS = 8_000
 const WEB_SERVERS = ['web01', 'web02'] as const
 const NODES = ['mariadb01', 'mariadb02'] as const
 /** Older than this is an orphan: a request has ended by then, with all it had open. */
 const ORPHANED_AFTER_MS = 15_000
-const SAMPLE_EVERY_MS = 15_000
+const SAMPLE_INTERVAL_MS = 15_000
 /** A process has its caches and its code compiled by then; what it grows afterwards counts. */
-const WARM_AFTER_MS = 5 * 60_000
+const WARM_UP_MS = 5 * 60_000
 /** Over an hour the allocator's own ups and downs are about a third of this. */
-const FLAT_MB_PER_HOUR = 24
+const MAX_GROWTH_MB_PER_HOUR = 24
 
 /** web01 is never ended, only frozen or cut: its process lives through the soak, so that its memory can be judged. */
 const FAULTS: (() => Fault)[] = [
-  () => freeze('web01'),
-  () => cut('web01'),
-  () => kill('web02'),
-  () => stop('web02'),
-  () => rolling('web02'),
-  () => kill('haproxy01'),
-  () => kill('haproxy02'),
+  () => freezeHosts('web01'),
+  () => cutNetwork('web01'),
+  () => killHosts('web02'),
+  () => stopHosts('web02'),
+  () => restartHostsInTurn('web02'),
+  () => killHosts('haproxy01'),
+  () => killHosts('haproxy02'),
   () => stopKeepalived('haproxy01'),
-  () => kill('haproxy03'),
-  () => kill('haproxy04'),
-  () => cut('haproxy03'),
-  () => kill('mariadb01'),
-  () => kill('mariadb02'),
-  () => stop('mariadb01'),
-  () => freeze('mariadb02'),
-  () => cut('mariadb01'),
-  () => cut('mariadb02'),
-  () => slowDatabase('mariadb02'),
-  () => rolling('mariadb01', 'mariadb02')
+  () => killHosts('haproxy03'),
+  () => killHosts('haproxy04'),
+  () => cutNetwork('haproxy03'),
+  () => killHosts('mariadb01'),
+  () => killHosts('mariadb02'),
+  () => stopHosts('mariadb01'),
+  () => freezeHosts('mariadb02'),
+  () => cutNetwork('mariadb01'),
+  () => cutNetwork('mariadb02'),
+  () => delayDatabaseStatements('mariadb02'),
+  () => restartHostsInTurn('mariadb01', 'mariadb02')
 ]
 
-interface Sample {
+interface MetricsSample {
   at: number
   host: Host
   /** Which process it was: the time of its start. */
-  process: number
+  processStartSeconds: number
   residentMb: number
   open: number
   idle: number
@@ -57,17 +66,17 @@ interface Sample {
 }
 
 /** What a web server's /metrics says; undefined while it does not answer. */
-async function sample(stage: Stage, host: Host): Promise<Sample | undefined> {
-  const answer = await stage.lab
-    .get('/metrics', { host: `${stage.lab.address(host)}:5000`, accept: 'text/plain' })
+async function readMetricsSample(context: ScenarioContext, host: Host): Promise<MetricsSample | undefined> {
+  const response = await context.lab
+    .get('/metrics', { host: `${context.lab.address(host)}:5000`, accept: 'text/plain' })
     .catch(() => undefined)
-  if (answer?.status !== 200) return undefined
+  if (response?.status !== 200) return undefined
   const value = (name: string, label = '') =>
-    Number(new RegExp(`^${name}\\{[^}]*${label}[^}]*\\} ([\\d.e+]+)$`, 'm').exec(answer.body)?.[1] ?? Number.NaN)
+    Number(new RegExp(`^${name}\\{[^}]*${label}[^}]*\\} ([\\d.e+]+)$`, 'm').exec(response.body)?.[1] ?? Number.NaN)
   return {
     at: Date.now(),
     host,
-    process: value('process_start_time_seconds'),
+    processStartSeconds: value('process_start_time_seconds'),
     residentMb: value('process_resident_memory_bytes') / 1024 / 1024,
     open: value('carrinho_database_connections', 'state="open"'),
     idle: value('carrinho_database_connections', 'state="idle"'),
@@ -76,55 +85,55 @@ async function sample(stage: Stage, host: Host): Promise<Sample | undefined> {
   }
 }
 
-const ask = async (stage: Stage, host: Host, statement: string) =>
-  Number(await stage.lab.exec(host, ['mariadb', '--batch', '--skip-column-names', '--execute', statement]))
+const queryNumber = async (context: ScenarioContext, host: Host, statement: string) =>
+  Number(await context.lab.exec(host, ['mariadb', '--batch', '--skip-column-names', '--execute', statement]))
 
 /** Transactions that have been open for longer than any request may take. */
-const countOldTransactions = (stage: Stage, host: Host) =>
-  ask(
-    stage,
+const countOldTransactions = (context: ScenarioContext, host: Host) =>
+  queryNumber(
+    context,
     host,
     'select count(*) from information_schema.innodb_trx where trx_started < now() - interval 10 second and trx_mysql_thread_id <> 0'
   )
 
 /** The application's connections as a node sees them. */
-const countConnections = (stage: Stage, host: Host) =>
-  ask(stage, host, `select count(*) from information_schema.processlist where user = 'carrinho'`)
+const countConnections = (context: ScenarioContext, host: Host) =>
+  queryNumber(context, host, `select count(*) from information_schema.processlist where user = 'carrinho'`)
 
-interface PoolAtRest {
-  clients: Sample[]
+interface PoolSnapshot {
+  webServers: MetricsSample[]
   /** Connections that each node has of the application. */
-  servers: number[]
+  nodeConnections: number[]
 }
 
 /** What the pools look like when nobody asks for anything; undefined while somebody waits, or a web server is silent. */
-async function lookAtPools(stage: Stage): Promise<PoolAtRest | undefined> {
-  const seen = await Promise.all(WEB_SERVERS.map(host => sample(stage, host)))
-  const clients = seen.filter(each => each !== undefined)
-  if (clients.length < WEB_SERVERS.length || clients.some(({ waiting }) => waiting > 0)) return undefined
-  return { clients, servers: await Promise.all(NODES.map(host => countConnections(stage, host))) }
+async function readPools(context: ScenarioContext): Promise<PoolSnapshot | undefined> {
+  const samples = await Promise.all(WEB_SERVERS.map(host => readMetricsSample(context, host)))
+  const webServers = samples.filter(sample => sample !== undefined)
+  if (webServers.length < WEB_SERVERS.length || webServers.some(({ waiting }) => waiting > 0)) return undefined
+  return { webServers, nodeConnections: await Promise.all(NODES.map(host => countConnections(context, host))) }
 }
 
 /** Nothing is in use, each node is watched, and no node has a connection that no pool knows of. */
-function isAtRest({ clients, servers }: PoolAtRest): boolean {
-  const owned = clients.reduce((sum, { open, watching }) => sum + open + watching, 0)
-  const held = servers.reduce((sum, count) => sum + count, 0)
+function arePoolsIdle({ webServers, nodeConnections }: PoolSnapshot): boolean {
+  const owned = webServers.reduce((sum, { open, watching }) => sum + open + watching, 0)
+  const held = nodeConnections.reduce((sum, count) => sum + count, 0)
   return (
-    clients.every(({ open, idle, watching }) => idle === open && open >= 2 && watching === NODES.length) &&
+    webServers.every(({ open, idle, watching }) => idle === open && open >= 2 && watching === NODES.length) &&
     held <= owned
   )
 }
 
-const describePools = ({ clients, servers }: PoolAtRest) =>
-  `${clients.map(({ host, open, idle, watching }) => `${host}: ${open} open, ${idle} idle, ${watching} watching`).join('; ')}; ` +
-  `the nodes see ${servers.join(' and ')}`
+const describePools = ({ webServers, nodeConnections }: PoolSnapshot) =>
+  `${webServers.map(({ host, open, idle, watching }) => `${host}: ${open} open, ${idle} idle, ${watching} watching`).join('; ')}; ` +
+  `the nodes see ${nodeConnections.join(' and ')}`
 
 /** As with dice, but the same again for the same seed. */
-function dice(seed: number): (sides: number) => number {
+function createSeededRandom(seed: number): (max: number) => number {
   let state = seed >>> 0
-  return sides => {
+  return max => {
     state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0
-    return Math.floor((state / 2 ** 32) * sides)
+    return Math.floor((state / 2 ** 32) * max)
   }
 }
 
@@ -132,113 +141,121 @@ export const scenario: Scenario = {
   number: 'soak',
   title: 'An hour of shopping, a random fault each minute',
   source: 'What none of the documents tried',
-  async run(stage) {
-    const minutes = stage.settings.minutes ?? MINUTES
-    const seed = stage.startedAt % 100_000
-    const roll = dice(seed)
-    stage.explain(`${minutes} minutes, a fault each minute, chosen by a die with seed ${seed}`)
-    const samples: Sample[] = []
-    const look = async () => {
+  async run(context) {
+    const minutes = context.settings.minutes ?? DEFAULT_MINUTES
+    const seed = context.startedAt % 100_000
+    const randomInt = createSeededRandom(seed)
+    context.explain(`${minutes} minutes, a fault each minute, chosen by a die with seed ${seed}`)
+    const samples: MetricsSample[] = []
+    const takeSamples = async () => {
       for (const host of WEB_SERVERS) {
-        const seen = await sample(stage, host)
-        if (seen) samples.push(seen)
+        const sample = await readMetricsSample(context, host)
+        if (sample) samples.push(sample)
       }
     }
-    await stage.startWorkload({ customers: 10, thinkMs: 560, probeEveryMs: 200 })
-    let looking = true
-    const watcher = (async () => {
-      while (looking && !stage.signal.aborted) {
-        await look()
-        await new Promise(resolve => setTimeout(resolve, SAMPLE_EVERY_MS))
+    await context.startWorkload({ customers: 10, thinkMs: 560, probeEveryMs: 200 })
+    let isSampling = true
+    const sampler = (async () => {
+      while (isSampling && !context.signal.aborted) {
+        await takeSamples()
+        await new Promise(resolve => setTimeout(resolve, SAMPLE_INTERVAL_MS))
       }
     })()
     const startedAt = Date.now()
     try {
       for (let minute = 0; minute < minutes; minute += 1) {
-        await stage.pause(Math.max(0, startedAt + minute * 60_000 + 10_000 - Date.now()))
-        const fault = (FAULTS[roll(FAULTS.length)] as () => Fault)()
-        stage.progress(`minute ${minute + 1} of ${minutes}`)
-        await stage.break(fault, { holdMs: 8_000, holdUntilServed: true, settleMs: 2_000, mayMiss: true })
+        await context.pause(Math.max(0, startedAt + minute * 60_000 + 10_000 - Date.now()))
+        const fault = (FAULTS[randomInt(FAULTS.length)] as () => Fault)()
+        context.progress(`minute ${minute + 1} of ${minutes}`)
+        await context.runFault(fault, { holdMs: 8_000, holdUntilServed: true, settleMs: 2_000, mayHaveNoEffect: true })
       }
-      await stage.pause(Math.max(0, startedAt + minutes * 60_000 - Date.now()))
+      await context.pause(Math.max(0, startedAt + minutes * 60_000 - Date.now()))
     } finally {
-      looking = false
-      await watcher
+      isSampling = false
+      await sampler
     }
-    claimSurvived(stage, stage.faults, { what: 'each fault', withinMs: SURVIVED_WITHIN_MS, mayFail: 'in flight' })
-    await stage.stopWorkload()
-    await claimNothingLost(stage)
+    checkFaultSurvived(context, context.faults, {
+      label: 'each fault',
+      withinMs: SURVIVED_WITHIN_MS,
+      mayFail: 'in flight'
+    })
+    await context.stopWorkload()
+    await checkNothingLost(context)
 
-    stage.predict('Nobody asks any more: pools rest, no transaction is left open on either node')
-    let rest: PoolAtRest | undefined
+    context.predict('Nobody asks any more: pools rest, no transaction is left open on either node')
+    let pools: PoolSnapshot | undefined
     try {
-      await stage.waitFor('the pools are at rest', STATE_REACHED, async () => {
-        rest = (await lookAtPools(stage)) ?? rest
-        return rest !== undefined && isAtRest(rest)
+      await context.waitFor('the pools are at rest', STATE_TIMEOUT_MS, async () => {
+        pools = (await readPools(context)) ?? pools
+        return pools !== undefined && arePoolsIdle(pools)
       })
     } catch (error) {
-      if (error instanceof Interrupted) throw error
+      if (error instanceof InterruptedError) throw error
     }
-    stage.claim(
+    context.check(
       'the pools are back to normal: nothing in use, every node watched, no connection on a node that no pool knows of',
-      rest !== undefined && isAtRest(rest),
-      rest ? describePools(rest) : 'no look at both'
+      pools !== undefined && arePoolsIdle(pools),
+      pools ? describePools(pools) : 'no look at both'
     )
-    await stage.pause(ORPHANED_AFTER_MS)
-    const old = await Promise.all(NODES.map(host => countOldTransactions(stage, host)))
-    stage.claim(
+    await context.pause(ORPHANED_AFTER_MS)
+    const oldTransactions = await Promise.all(NODES.map(host => countOldTransactions(context, host)))
+    context.check(
       'no transaction was left open on any node',
-      old.every(count => count === 0),
-      `older than 10 s: ${old.join(' on mariadb01, ')} on mariadb02`
+      oldTransactions.every(count => count === 0),
+      `older than 10 s: ${oldTransactions.join(' on mariadb01, ')} on mariadb02`
     )
-    claimFlatMemory(stage, samples)
+    checkMemoryGrowth(context, samples)
   }
 }
 
-function claimFlatMemory(stage: Stage, samples: readonly Sample[]): void {
-  const lives = new Map<string, Sample[]>()
-  for (const seen of samples) {
-    const name = `${seen.host} since ${new Date(seen.process * 1000).toISOString().slice(11, 19)}`
-    lives.set(name, [...(lives.get(name) ?? []), seen])
+function checkMemoryGrowth(context: ScenarioContext, samples: readonly MetricsSample[]): void {
+  const samplesByProcess = new Map<string, MetricsSample[]>()
+  for (const sample of samples) {
+    const name = `${sample.host} since ${new Date(sample.processStartSeconds * 1000).toISOString().slice(11, 19)}`
+    samplesByProcess.set(name, [...(samplesByProcess.get(name) ?? []), sample])
   }
   const rows: (string | number)[][] = []
-  let judged = 0
+  let checkedCount = 0
   let isFlat = true
-  for (const [name, life] of lives) {
-    const values = life.map(({ residentMb }) => residentMb)
-    const warm = life.filter(({ at, process }) => at > process * 1000 + WARM_AFTER_MS)
-    const longEnough = warm.length >= 2 && (warm.at(-1)?.at ?? 0) - (warm[0]?.at ?? 0) >= WARM_AFTER_MS
-    const slope = longEnough
+  for (const [name, processSamples] of samplesByProcess) {
+    const values = processSamples.map(({ residentMb }) => residentMb)
+    const warm = processSamples.filter(({ at, processStartSeconds }) => at > processStartSeconds * 1000 + WARM_UP_MS)
+    const isLongEnough = warm.length >= 2 && (warm.at(-1)?.at ?? 0) - (warm[0]?.at ?? 0) >= WARM_UP_MS
+    const slope = isLongEnough
       ? fitSlope(warm.map(({ at, residentMb }) => ({ x: at / 3_600_000, y: residentMb })))
       : undefined
     if (slope !== undefined) {
-      stage.figure({ name: `memory slope of ${name}`, unit: 'MB/hour', values: [Math.round(slope * 10) / 10] })
+      context.addMeasurement({
+        name: `memory slope of ${name}`,
+        unit: 'MB/hour',
+        values: [Math.round(slope * 10) / 10]
+      })
       const hours = ((warm.at(-1)?.at ?? 0) - (warm[0]?.at ?? 0)) / 3_600_000
       // A slope over minutes is mostly noise: judged where it spans half of an hour or more.
       if (hours >= 0.5) {
-        judged += 1
-        if (slope > FLAT_MB_PER_HOUR) isFlat = false
+        checkedCount += 1
+        if (slope > MAX_GROWTH_MB_PER_HOUR) isFlat = false
       }
     }
     rows.push([
       name,
-      Math.round(((life.at(-1)?.at ?? 0) - (life[0]?.at ?? 0)) / 60_000),
+      Math.round(((processSamples.at(-1)?.at ?? 0) - (processSamples[0]?.at ?? 0)) / 60_000),
       Math.round(Math.min(...values)),
       Math.round(median(values)),
       Math.round(Math.max(...values)),
       slope === undefined ? 'too short' : slope.toFixed(1)
     ])
   }
-  stage.table({
+  context.addTable({
     title: 'Resident memory of the web servers, MB',
     note: 'One row for each process: web02 is also killed and restarted. The slope leaves out the first five minutes of a process.',
-    head: ['process', 'minutes', 'least', 'median', 'most', 'slope, MB/hour'],
+    head: ['process', 'minutes', 'min', 'median', 'max', 'slope, MB/hour'],
     rows
   })
-  if (judged > 0 || (stage.settings.minutes ?? MINUTES) >= 40)
-    stage.claim(
-      `memory is flat: at most ${FLAT_MB_PER_HOUR} MB an hour`,
-      judged > 0 && isFlat,
+  if (checkedCount > 0 || (context.settings.minutes ?? DEFAULT_MINUTES) >= 40)
+    context.check(
+      `memory is flat: at most ${MAX_GROWTH_MB_PER_HOUR} MB an hour`,
+      checkedCount > 0 && isFlat,
       rows.map(row => `${row[0]}: ${row[5]} MB/hour`).join('; ')
     )
 }

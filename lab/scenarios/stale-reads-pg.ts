@@ -1,29 +1,29 @@
-import { findHostsOfPostgres, queryPostgres } from '../probes/postgres.ts'
-import type { Stage } from '../runner/context.ts'
+import { tryQueryPostgres, waitForPostgresRoles } from '../probes/postgres.ts'
+import type { ScenarioContext } from '../runner/context.ts'
 import type { Scenario } from '../runner/scenario.ts'
-import { type Circumstance, compareReads } from '../trials/stale-trials.ts'
+import { compareCausalReads, type ReplicationCondition } from '../trials/stale-trials.ts'
 
 /** A standby on a network, with work of its own. */
-const BEHIND_MS = 50
+const STANDBY_LAG_MS = 50
 
-async function delayStandbys(stage: Stage, delayMs: number): Promise<void> {
-  for (const host of (await findHostsOfPostgres(stage)).standbys) {
+async function delayStandbys(context: ScenarioContext, delayMs: number): Promise<void> {
+  for (const host of (await waitForPostgresRoles(context)).standbys) {
     // One at a time: ALTER SYSTEM refuses to run within a transaction, which two statements in one call would be.
-    await queryPostgres(stage, host, `alter system set recovery_min_apply_delay = ${delayMs}`)
-    await queryPostgres(stage, host, 'select pg_reload_conf()')
-    await stage.waitFor(`${host} applies ${delayMs} ms late`, 5_000, async () => {
-      const setting = await queryPostgres(stage, host, 'show recovery_min_apply_delay')
+    await tryQueryPostgres(context, host, `alter system set recovery_min_apply_delay = ${delayMs}`)
+    await tryQueryPostgres(context, host, 'select pg_reload_conf()')
+    await context.waitFor(`${host} applies ${delayMs} ms late`, 5_000, async () => {
+      const setting = await tryQueryPostgres(context, host, 'show recovery_min_apply_delay')
       return setting === (delayMs === 0 ? '0' : `${delayMs}ms`)
     })
   }
 }
 
-const circumstances: readonly Circumstance[] = [
+const conditions: readonly ReplicationCondition[] = [
   { name: 'pgpool-II' },
   {
-    name: `pgpool-II, standbys ${BEHIND_MS} ms behind`,
-    begin: stage => delayStandbys(stage, BEHIND_MS),
-    end: stage => delayStandbys(stage, 0)
+    name: `pgpool-II, standbys ${STANDBY_LAG_MS} ms behind`,
+    begin: context => delayStandbys(context, STANDBY_LAG_MS),
+    end: context => delayStandbys(context, 0)
   }
 ]
 
@@ -31,5 +31,5 @@ export const scenario: Scenario = {
   number: 'stale-reads-pg',
   title: 'Stale reads behind pgpool-II, with reads kept on the primary and without',
   source: 'The pgpool document, whose load_balance_mode sends reads to any host',
-  run: stage => compareReads(stage, 'reads kept on the primary', ['pg01', 'pg02', 'pg03'], circumstances)
+  run: context => compareCausalReads(context, 'reads kept on the primary', ['pg01', 'pg02', 'pg03'], conditions)
 }

@@ -1,102 +1,102 @@
 import { checkLedger } from '../checker/ledger.ts'
-import { sumMetric } from '../checker/metrics.ts'
+import { sumMetricByLabel } from '../checker/metrics.ts'
 import { checkReads, describeReads } from '../checker/reads.ts'
 import { countSessions, quantile } from '../checker/statistics.ts'
-import type { Stage } from '../runner/context.ts'
+import type { ScenarioContext } from '../runner/context.ts'
 import type { Host } from '../runner/network.ts'
-import { WRITES_SPREAD } from '../runner/timeouts.ts'
-import type { Line } from '../workload/history.ts'
-import { claimMuchCompared, claimNumbered } from './common-checks.ts'
+import { WRITES_SPREAD_TIMEOUT_MS } from '../runner/timeouts.ts'
+import type { RequestRecord } from '../workload/history.ts'
+import { checkChangeLogs, checkLedgerCoverage } from './common-checks.ts'
 
 /** Off and on alternate, and neither is always first: a machine gets faster and slower as it goes. */
 const ORDER = ['off', 'on', 'on', 'off'] as const
 /** A web server has just been started for each turn: for this long its times are not counted, its reads are. */
 const WARM_UP_MS = 5_000
-const SHOPPING_MS = 10_000
+const MEASURE_MS = 10_000
 /** On a slow machine, shopping goes on until this many reads went through another web server than the last write. */
 const MIN_CROSS_SERVER_READS = 100
 /** A customer who reads the list the moment a write was acknowledged is the one who meets a stale read. */
 const THINK_MS = 30
-const PAGES_MS = 8_000
-const WEBS: readonly Host[] = ['web01', 'web02']
+const PAGE_COUNT_DURATION_MS = 8_000
+const WEB_SERVERS: readonly Host[] = ['web01', 'web02']
 const CUSTOMERS = 6
 
-type Setting = (typeof ORDER)[number]
+type CausalReadsSetting = (typeof ORDER)[number]
 
 /** What else is the case while both ways are compared. */
-export interface Circumstance {
+export interface ReplicationCondition {
   name: string
-  begin?(stage: Stage): Promise<void>
-  end?(stage: Stage): Promise<void>
+  begin?(context: ScenarioContext): Promise<void>
+  end?(context: ScenarioContext): Promise<void>
 }
 
-interface Side {
-  circumstance: string
-  setting: Setting
-  history: Line[]
+interface SettingResult {
+  condition: string
+  setting: CausalReadsSetting
+  history: RequestRecord[]
   /** Of its list reads, once warm, in milliseconds. */
-  times: number[]
+  readLatencies: number[]
 }
 
 /** The same shopping with the current reads that the application uses, and without them. */
-export async function compareReads(
-  stage: Stage,
-  what: string,
+export async function compareCausalReads(
+  context: ScenarioContext,
+  mechanism: string,
   nodes: readonly Host[],
-  circumstances: readonly Circumstance[]
+  conditions: readonly ReplicationCondition[]
 ): Promise<void> {
-  stage.explain(
-    `A read just after a write, often on another node: how often does it miss the write? ${what}: off and on in turn (CAUSAL_READS)`
+  context.explain(
+    `A read just after a write, often on another node: how often does it miss the write? ${mechanism}: off and on in turn (CAUSAL_READS)`
   )
-  const sides: Side[] = []
-  for (const { name, begin, end } of circumstances) {
-    stage.predict(`${name}: on, no read is stale, and a read costs more; off, some may be stale`)
-    const both = new Map<Setting, Side>()
-    await begin?.(stage)
+  const results: SettingResult[] = []
+  for (const { name, begin, end } of conditions) {
+    context.predict(`${name}: on, no read is stale, and a read costs more; off, some may be stale`)
+    const resultsBySetting = new Map<CausalReadsSetting, SettingResult>()
+    await begin?.(context)
     try {
       for (const setting of ORDER) {
-        const side = both.get(setting) ?? { circumstance: name, setting, history: [], times: [] }
-        both.set(setting, side)
-        await shop(stage, side)
+        const result = resultsBySetting.get(setting) ?? { condition: name, setting, history: [], readLatencies: [] }
+        resultsBySetting.set(setting, result)
+        await runWorkloadTurn(context, result)
       }
     } finally {
-      await end?.(stage)
-      await stage.lab.reconfigure({ CAUSAL_READS: 'on' }, ['web01', 'web02'])
+      await end?.(context)
+      await context.lab.reconfigure({ CAUSAL_READS: 'on' }, ['web01', 'web02'])
     }
-    sides.push(...both.values())
+    results.push(...resultsBySetting.values())
   }
-  await countCausalReads(stage)
+  await checkCausalReadsPerPage(context)
 
-  await claimNumbered(stage)
-  for (const { circumstance, setting, history } of sides) {
+  await checkChangeLogs(context)
+  for (const { condition, setting, history } of results) {
     const { ledger, verdict } = checkLedger(history)
     const reads = checkReads(history)
-    const title = `${circumstance}, ${setting}`
-    stage.promise(
+    const title = `${condition}, ${setting}`
+    context.checkInvariant(
       `${title}: nothing acknowledged is lost`,
       verdict === 'good',
       `${ledger.acknowledged} acknowledged, ${ledger.lost} lost`
     )
-    claimMuchCompared(stage, history, `${title}: `)
+    checkLedgerCoverage(context, history, `${title}: `)
     const evidence = `${describeReads(reads)}, ${reads.otherServer} of them through another web server. ${reads.examples.join('; ')}`
     if (setting === 'off') {
-      stage.observe(`${title}: ${evidence}`)
+      context.observe(`${title}: ${evidence}`)
     } else {
-      stage.promise(
+      context.checkInvariant(
         `${title}: no list misses a write that was acknowledged before`,
         reads.wrong === 0 && reads.otherServer > MIN_CROSS_SERVER_READS,
         evidence
       )
     }
-    const seen = new Set(history.flatMap(line => (line.what === 'read' ? (line.node ?? []) : [])))
-    stage.observe(`${title}: reads were answered by ${[...seen].sort().join(', ')} of ${nodes.join(', ')}`)
+    const servingNodes = new Set(history.flatMap(request => (request.what === 'read' ? (request.node ?? []) : [])))
+    context.observe(`${title}: reads were answered by ${[...servingNodes].sort().join(', ')} of ${nodes.join(', ')}`)
   }
-  stage.table({
+  context.addTable({
     title: 'Stale reads, both ways',
-    note: `${CUSTOMERS} customers who read their list at once after each write, through two web servers; off, on, on, off for ${(WARM_UP_MS + SHOPPING_MS) / 1000} s each. What was seen on one machine that runs all hosts, where a node catches up within a millisecond or two; a real network takes longer. A count of 0 does not show that none can happen.`,
+    note: `${CUSTOMERS} customers who read their list at once after each write, through two web servers; off, on, on, off for ${(WARM_UP_MS + MEASURE_MS) / 1000} s each. What was seen on one machine that runs all hosts, where a node catches up within a millisecond or two; a real network takes longer. A count of 0 does not show that none can happen.`,
     head: [
       '',
-      what,
+      mechanism,
       'reads after a write',
       'through another web server',
       'stale',
@@ -105,69 +105,71 @@ export async function compareReads(
       'read, median ms',
       'read, p99 ms'
     ],
-    rows: sides.map(({ circumstance, setting, history, times }) => {
+    rows: results.map(({ condition, setting, history, readLatencies }) => {
       const { checked, otherServer, kinds } = checkReads(history)
       const { stale = 0 } = kinds
       return [
-        circumstance,
+        condition,
         setting,
         checked,
         otherServer,
         stale,
         `${((100 * stale) / Math.max(1, checked)).toFixed(2)} %`,
         countSessions(history).repeatedLogins,
-        quantile(times, 0.5),
-        quantile(times, 0.99)
+        quantile(readLatencies, 0.5),
+        quantile(readLatencies, 0.99)
       ]
     })
   })
 }
 
 /** Of pages alone, as a write has reads of its own: only the probe asks. */
-async function countCausalReads(stage: Stage): Promise<void> {
-  stage.predict(
+async function checkCausalReadsPerPage(context: ScenarioContext): Promise<void> {
+  context.predict(
     'A page reads the session, then the list, and waits once for what was acknowledged before: with the first'
   )
   /** Both of one look, so that no request is in one and not in the other, but for those under way. */
-  const look = async () => {
-    const seen = { reads: 0, pages: 0 }
-    for (const host of WEBS) {
-      const { body } = await stage.lab.get('/metrics', {
-        host: `${stage.lab.address(host)}:5000`,
+  const readCounts = async () => {
+    const counts = { reads: 0, pages: 0 }
+    for (const host of WEB_SERVERS) {
+      const { body } = await context.lab.get('/metrics', {
+        host: `${context.lab.address(host)}:5000`,
         accept: 'text/plain'
       })
-      for (const count of sumMetric(body, 'carrinho_causal_reads_total', 'server').values()) seen.reads += count
-      seen.pages += sumMetric(body, 'carrinho_http_request_duration_seconds_count', 'route').get('/carrinho/') ?? 0
+      for (const count of sumMetricByLabel(body, 'carrinho_causal_reads_total', 'server').values())
+        counts.reads += count
+      counts.pages +=
+        sumMetricByLabel(body, 'carrinho_http_request_duration_seconds_count', 'route').get('/carrinho/') ?? 0
     }
-    return seen
+    return counts
   }
-  await stage.startWorkload({ customers: 0, probeEveryMs: 20 })
-  const before = await look()
-  await stage.pause(PAGES_MS)
-  const after = await look()
-  await stage.stopWorkload()
+  await context.startWorkload({ customers: 0, probeEveryMs: 20 })
+  const before = await readCounts()
+  await context.pause(PAGE_COUNT_DURATION_MS)
+  const after = await readCounts()
+  await context.stopWorkload()
   const [reads, pages] = [after.reads - before.reads, after.pages - before.pages]
   const perPage = Math.round((100 * reads) / pages) / 100
-  stage.figure({ name: 'causal reads of a page', unit: 'of two reads', values: [perPage] })
-  stage.claim(
+  context.addMeasurement({ name: 'causal reads of a page', unit: 'of two reads', values: [perPage] })
+  context.check(
     'a page waits once, not with each of its reads',
     perPage > 0.9 && perPage < 1.1,
     `${reads} causal reads of ${pages} pages, ${perPage} a page`
   )
 }
 
-async function shop(stage: Stage, side: Side): Promise<void> {
-  await stage.lab.reconfigure({ CAUSAL_READS: side.setting }, ['web01', 'web02'])
-  await stage.pause(2_000)
-  const prefix = await stage.startWorkload({ customers: CUSTOMERS, thinkMs: THINK_MS, probeEveryMs: 200 })
+async function runWorkloadTurn(context: ScenarioContext, result: SettingResult): Promise<void> {
+  await context.lab.reconfigure({ CAUSAL_READS: result.setting }, ['web01', 'web02'])
+  await context.pause(2_000)
+  const prefix = await context.startWorkload({ customers: CUSTOMERS, thinkMs: THINK_MS, probeEveryMs: 200 })
   const warmAt = Date.now() + WARM_UP_MS
-  const lines = () => stage.history.filter(line => line.who.startsWith(prefix))
-  await stage.pause(WARM_UP_MS + SHOPPING_MS)
-  const hasEnoughReads = async () => checkReads(lines()).otherServer > MIN_CROSS_SERVER_READS
-  await stage.waitFor('enough reads through another web server', WRITES_SPREAD, hasEnoughReads)
-  await stage.stopWorkload()
-  const history = lines()
-  side.history.push(...history)
-  const reads = history.filter(line => line.what === 'read' && line.outcome === 'ok' && line.at >= warmAt)
-  side.times.push(...reads.map(line => line.ms))
+  const getRequests = () => context.history.filter(request => request.who.startsWith(prefix))
+  await context.pause(WARM_UP_MS + MEASURE_MS)
+  const hasEnoughReads = async () => checkReads(getRequests()).otherServer > MIN_CROSS_SERVER_READS
+  await context.waitFor('enough reads through another web server', WRITES_SPREAD_TIMEOUT_MS, hasEnoughReads)
+  await context.stopWorkload()
+  const history = getRequests()
+  result.history.push(...history)
+  const reads = history.filter(request => request.what === 'read' && request.outcome === 'ok' && request.at >= warmAt)
+  result.readLatencies.push(...reads.map(request => request.ms))
 }

@@ -1,93 +1,141 @@
 import {
   crashHaproxy,
-  cut,
-  freeze,
+  cutNetwork,
+  cutOffFromDatabase,
+  freezeHosts,
   jumpClock,
-  kill,
-  loseDatabase,
-  nextRelease,
-  nextReleaseServerFirst,
+  killHosts,
   reloadHaproxy,
-  rolling,
-  stop,
+  restartHostsInTurn,
+  rollOutNextRelease,
+  rollOutNextReleaseServerFirst,
+  stopHosts,
   stopKeepalived
 } from '../faults/index.ts'
-import type { Stage } from '../runner/context.ts'
+import type { ScenarioContext } from '../runner/context.ts'
 import type { Host } from '../runner/network.ts'
-import type { Trial } from './trials.ts'
+import type { FaultTrial } from './trials.ts'
 
 /** Whoever holds the address when it is asked. */
-export const holderOf =
-  (address: 'webVirtualAddress' | 'databaseVirtualAddress', hosts: readonly Host[]) => (stage: Stage) =>
-    stage.findHolder(stage.lab[address], hosts)
+export const createAddressHolderSelector =
+  (address: 'webVirtualAddress' | 'databaseVirtualAddress', hosts: readonly Host[]) => (context: ScenarioContext) =>
+    context.waitForAddressHolder(context.lab[address], hosts)
 
-const webBalancer = holderOf('webVirtualAddress', ['haproxy01', 'haproxy02'])
+const findWebBalancer = createAddressHolderSelector('webVirtualAddress', ['haproxy01', 'haproxy02'])
 /** Either web server in turn. */
-const web = async (_stage: Stage, round: number): Promise<Host> => (round % 2 === 0 ? 'web01' : 'web02')
+const alternateWebServers = async (_context: ScenarioContext, round: number): Promise<Host> =>
+  round % 2 === 0 ? 'web01' : 'web02'
 
 /** The faults of web servers and their balancers, the same whatever the database. The figures are those that this project set itself. */
-export const webTrials: readonly Trial[] = [
-  { row: 'web server: graceful stop', host: web, fault: stop, failed: 0, pauseMs: 250 },
-  { row: 'web servers: rolling restart', fault: () => rolling('web01', 'web02'), failed: 0, pauseMs: 250, holdMs: 0 },
+export const WEB_TIER_TRIALS: readonly FaultTrial[] = [
   {
-    row: 'a release with a migration: migrate, then the web servers',
-    fault: () => nextRelease('web01', 'web02'),
-    failed: 0,
+    name: 'web server: graceful stop',
+    selectHost: alternateWebServers,
+    fault: stopHosts,
+    allowedFailures: 0,
+    pauseMs: 250
+  },
+  {
+    name: 'web servers: rolling restart',
+    fault: () => restartHostsInTurn('web01', 'web02'),
+    allowedFailures: 0,
+    pauseMs: 250,
+    holdMs: 0
+  },
+  {
+    name: 'a release with a migration: migrate, then the web servers',
+    fault: () => rollOutNextRelease('web01', 'web02'),
+    allowedFailures: 0,
     pauseMs: 1_000,
     times: 2,
     holdMs: 1_000
   },
   {
-    row: 'a release with a migration: a web server first',
-    fault: () => nextReleaseServerFirst('web01', 'web02'),
-    failed: 0,
+    name: 'a release with a migration: a web server first',
+    fault: () => rollOutNextReleaseServerFirst('web01', 'web02'),
+    allowedFailures: 0,
     pauseMs: 1_000,
     times: 2,
     holdMs: 1_000
   },
-  { row: 'web server: kill -9', host: web, fault: kill, failed: 0, pauseMs: 1_000 },
-  { row: 'web server: frozen', host: web, fault: freeze, failed: 0, pauseMs: 2_500 },
-  { row: 'web server: cut from the network', host: web, fault: cut, failed: 0, pauseMs: 2_500 },
   {
-    row: 'web server: it alone loses the database',
-    host: web,
-    fault: loseDatabase,
-    failed: 0,
+    name: 'web server: kill -9',
+    selectHost: alternateWebServers,
+    fault: killHosts,
+    allowedFailures: 0,
+    pauseMs: 1_000
+  },
+  {
+    name: 'web server: frozen',
+    selectHost: alternateWebServers,
+    fault: freezeHosts,
+    allowedFailures: 0,
+    pauseMs: 2_500
+  },
+  {
+    name: 'web server: cut from the network',
+    selectHost: alternateWebServers,
+    fault: cutNetwork,
+    allowedFailures: 0,
+    pauseMs: 2_500
+  },
+  {
+    name: 'web server: it alone loses the database',
+    selectHost: alternateWebServers,
+    fault: cutOffFromDatabase,
+    allowedFailures: 0,
     pauseMs: 2_500,
     // Longer than READY_GRACE_MS, and than a request may wait.
     holdMs: 12_000
   },
-  { row: 'web server: its clock 2 h ahead', host: web, fault: jumpClock, failed: 0 },
-  { row: 'web balancer: kill -9', host: webBalancer, fault: kill, failed: 'in flight', pauseMs: 1_000 },
+  { name: 'web server: its clock 2 h ahead', selectHost: alternateWebServers, fault: jumpClock, allowedFailures: 0 },
   {
-    row: 'web balancer: its keepalived stopped',
-    host: webBalancer,
+    name: 'web balancer: kill -9',
+    selectHost: findWebBalancer,
+    fault: killHosts,
+    allowedFailures: 'in flight',
+    pauseMs: 1_000
+  },
+  {
+    name: 'web balancer: its keepalived stopped',
+    selectHost: findWebBalancer,
     fault: stopKeepalived,
-    failed: 'in flight',
+    allowedFailures: 'in flight',
     pauseMs: 1_000
   },
   {
-    row: 'web balancer: its HAProxy crashes',
-    host: webBalancer,
+    name: 'web balancer: its HAProxy crashes',
+    selectHost: findWebBalancer,
     fault: crashHaproxy,
-    failed: 'in flight',
+    allowedFailures: 'in flight',
     pauseMs: 1_000
   },
   {
-    row: 'web balancers: HAProxy crashes on both',
+    name: 'web balancers: HAProxy crashes on both',
     fault: () => crashHaproxy('haproxy01', 'haproxy02'),
-    failed: 'in flight',
+    allowedFailures: 'in flight',
     // Nobody takes over: the address is back with HAProxy and then Keepalived on either.
     pauseMs: 3_000
   },
   {
-    row: 'web balancer: reloaded ten times in a row',
-    host: webBalancer,
+    name: 'web balancer: reloaded ten times in a row',
+    selectHost: findWebBalancer,
     fault: reloadHaproxy,
-    failed: 0,
+    allowedFailures: 0,
     holdMs: 0
   },
-  { row: 'web balancer: graceful stop', host: webBalancer, fault: stop, failed: 'in flight', pauseMs: 1_000 },
-  { row: 'web balancer: frozen', host: webBalancer, fault: freeze, failed: 'in flight' },
-  { row: 'web balancer: cut from the network', host: webBalancer, fault: cut, failed: 'in flight' }
+  {
+    name: 'web balancer: graceful stop',
+    selectHost: findWebBalancer,
+    fault: stopHosts,
+    allowedFailures: 'in flight',
+    pauseMs: 1_000
+  },
+  { name: 'web balancer: frozen', selectHost: findWebBalancer, fault: freezeHosts, allowedFailures: 'in flight' },
+  {
+    name: 'web balancer: cut from the network',
+    selectHost: findWebBalancer,
+    fault: cutNetwork,
+    allowedFailures: 'in flight'
+  }
 ]

@@ -3,9 +3,9 @@ import { connect, type Socket, type TcpNetConnectOpts } from 'node:net'
 import type { Duplex } from 'node:stream'
 
 /** As long as the site's own script waits for an answer before it tries again. */
-export const ANSWER_WITHIN_MS = 10_000
+export const RESPONSE_TIMEOUT_MS = 10_000
 
-export interface Answer {
+export interface HttpResponse {
   status: number
   headers: Record<string, string | string[] | undefined>
   body: string
@@ -14,7 +14,7 @@ export interface Answer {
 }
 
 /** No answer came. `sent` is false only when not a byte can have reached a server. */
-export class NoAnswer extends Error {
+export class NoResponseError extends Error {
   readonly sent: boolean
   readonly code: string
 
@@ -25,32 +25,32 @@ export class NoAnswer extends Error {
   }
 }
 
-const NEVER_CONNECTED = new Set(['ECONNREFUSED', 'EHOSTUNREACH', 'ENETUNREACH', 'EHOSTDOWN', 'EADDRNOTAVAIL'])
+const CONNECT_ERROR_CODES = new Set(['ECONNREFUSED', 'EHOSTUNREACH', 'ENETUNREACH', 'EHOSTDOWN', 'EADDRNOTAVAIL'])
 
 /** What a form sends; boxes of one name send each a value. */
-export type Form = Record<string, string | readonly string[]>
+export type FormValues = Record<string, string | readonly string[]>
 
 /** A form whose button was pressed. */
-export interface Pressed {
+export interface FormSubmission {
   path: string
-  form: Form
+  form: FormValues
 }
 
 /** A file that a form sends with its fields. */
-export interface SentFile {
+export interface UploadFile {
   field: string
   type: string
   bytes: Buffer
 }
 
-interface Options {
+interface RequestOptions {
   method?: 'GET' | 'POST'
-  form?: Form
+  form?: FormValues
   /** What a script sends in a form's place. */
   json?: object
-  file?: SentFile
+  file?: UploadFile
   /** Asked in the site's place, with the site's cookies: one of the servers behind its balancers. */
-  at?: string
+  origin?: string
   accept?: string
   authorization?: string
   headers?: Record<string, string>
@@ -71,7 +71,7 @@ class BrowserAgent extends Agent {
     const open = () => {
       const socket = connect(options as TcpNetConnectOpts)
       sockets.add(socket)
-      socket.setTimeout(ANSWER_WITHIN_MS, () =>
+      socket.setTimeout(RESPONSE_TIMEOUT_MS, () =>
         socket.destroy(Object.assign(new Error('timeout'), { code: 'ETIMEDOUT' }))
       )
       const onError = (error: Error) => {
@@ -99,7 +99,7 @@ class BrowserAgent extends Agent {
 }
 
 /** What a browser keeps between requests: cookies and connections. Does not follow redirections. */
-export class Browser {
+export class SimulatedBrowser {
   readonly #site: URL
   readonly #agent: Agent | false
   readonly #cookies = new Map<string, string>()
@@ -110,37 +110,37 @@ export class Browser {
    * @param keepsConnections false opens a connection for each request
    * @param localAddress sends from this address of the host
    */
-  constructor(site: string, keepsConnections = true, localAddress?: string) {
+  constructor(site: string, keepAlive = true, localAddress?: string) {
     this.#site = new URL(site)
     this.#localAddress = localAddress
-    this.#agent = keepsConnections ? new BrowserAgent({ keepAlive: true, maxSockets: 6 }) : false
+    this.#agent = keepAlive ? new BrowserAgent({ keepAlive: true, maxSockets: 6 }) : false
   }
 
-  get(path: string, options: Options = {}): Promise<Answer> {
+  get(path: string, options: RequestOptions = {}): Promise<HttpResponse> {
     return this.#send(path, { ...options, method: 'GET' })
   }
 
-  post({ path, form }: Pressed, options: Options = {}): Promise<Answer> {
+  post({ path, form }: FormSubmission, options: RequestOptions = {}): Promise<HttpResponse> {
     return this.#send(path, { ...options, method: 'POST', form })
   }
 
-  postJson(path: string, json: object, options: Options = {}): Promise<Answer> {
+  postJson(path: string, json: object, options: RequestOptions = {}): Promise<HttpResponse> {
     return this.#send(path, { ...options, method: 'POST', json })
   }
 
   /** An answer that goes on as long as the site has something to say. Resolves when it ends, or was silent for too long. */
-  listen(
+  readEventStream(
     path: string,
-    hear: (text: string) => void,
-    { silentMs, signal }: { silentMs: number; signal: AbortSignal }
+    onData: (text: string) => void,
+    { idleTimeoutMs, signal }: { idleTimeoutMs: number; signal: AbortSignal }
   ): Promise<void> {
     return new Promise(resolve => {
       const headers = { accept: 'text/event-stream', cookie: this.cookie }
       const outgoing = httpRequest(new URL(path, this.#site), { headers, agent: this.#agent })
       let timer: NodeJS.Timeout
-      const wait = () => {
+      const resetTimer = () => {
         clearTimeout(timer)
-        timer = setTimeout(() => outgoing.destroy(), silentMs)
+        timer = setTimeout(() => outgoing.destroy(), idleTimeoutMs)
       }
       const end = () => {
         clearTimeout(timer)
@@ -151,15 +151,15 @@ export class Browser {
       signal.addEventListener('abort', abort)
       outgoing.on('response', response => {
         response.setEncoding('utf8').on('data', (text: string) => {
-          wait()
-          if (response.statusCode === 200) hear(text)
+          resetTimer()
+          if (response.statusCode === 200) onData(text)
         })
         response.on('error', () => {})
       })
       outgoing.on('error', () => {})
       outgoing.on('close', end)
       outgoing.end()
-      wait()
+      resetTimer()
     })
   }
 
@@ -172,9 +172,9 @@ export class Browser {
     if (this.#agent) this.#agent.destroy()
   }
 
-  #send(path: string, options: Options): Promise<Answer> {
-    const { type, body } = encode(options)
-    const timeoutMs = options.timeoutMs ?? ANSWER_WITHIN_MS
+  #send(path: string, options: RequestOptions): Promise<HttpResponse> {
+    const { type, body } = encodeBody(options)
+    const timeoutMs = options.timeoutMs ?? RESPONSE_TIMEOUT_MS
     const headers: Record<string, string | number> = {
       accept: options.accept ?? 'text/html',
       'accept-language': 'pt',
@@ -191,7 +191,7 @@ export class Browser {
     }
     return new Promise((resolve, reject) => {
       let connected = false
-      const outgoing = httpRequest(new URL(path, options.at ?? this.#site), {
+      const outgoing = httpRequest(new URL(path, options.origin ?? this.#site), {
         method: options.method ?? 'GET',
         headers,
         agent: this.#agent,
@@ -217,7 +217,7 @@ export class Browser {
           this.#send(path, options).then(resolve, reject)
           return
         }
-        reject(new NoAnswer(code, connected && !NEVER_CONNECTED.has(code)))
+        reject(new NoResponseError(code, connected && !CONNECT_ERROR_CODES.has(code)))
       })
       outgoing.on('response', response => {
         const chunks: Buffer[] = []
@@ -225,12 +225,12 @@ export class Browser {
         // In the middle of an answer: the request itself says nothing more.
         response.on('error', (error: NodeJS.ErrnoException) => {
           clearTimeout(timer)
-          reject(new NoAnswer(error.code ?? error.message, true))
+          reject(new NoResponseError(error.code ?? error.message, true))
         })
         response.on('end', () => {
           clearTimeout(timer)
-          if (!response.complete) return reject(new NoAnswer('ECONNRESET', true))
-          this.#keepCookies(response.headers['set-cookie'])
+          if (!response.complete) return reject(new NoResponseError('ECONNRESET', true))
+          this.#storeCookies(response.headers['set-cookie'])
           const bytes = Buffer.concat(chunks)
           resolve({
             status: response.statusCode ?? 0,
@@ -244,39 +244,40 @@ export class Browser {
     })
   }
 
-  #keepCookies(lines: string[] | undefined): void {
+  #storeCookies(lines: string[] | undefined): void {
     for (const line of lines ?? []) {
       const [pair = '', ...attributes] = line.split(';')
-      const at = pair.indexOf('=')
-      const name = pair.slice(0, at).trim()
-      const ended = attributes.some(
+      const separator = pair.indexOf('=')
+      const name = pair.slice(0, separator).trim()
+      const isExpired = attributes.some(
         text => /^\s*max-age=0\s*$/i.test(text) || /^\s*expires=Thu, 01 Jan 1970/i.test(text)
       )
-      if (ended) this.#cookies.delete(name)
-      else this.#cookies.set(name, pair.slice(at + 1).trim())
+      if (isExpired) this.#cookies.delete(name)
+      else this.#cookies.set(name, pair.slice(separator + 1).trim())
     }
   }
 }
 
 const BOUNDARY = '----carrinho-lab-7f3b1c'
 
-function encode({ form, json, file }: Pick<Options, 'form' | 'json' | 'file'>): {
+function encodeBody({ form, json, file }: Pick<RequestOptions, 'form' | 'json' | 'file'>): {
   type: string
   body?: string | Buffer
 } {
   if (json) return { type: 'application/json', body: JSON.stringify(json) }
   const fields = Object.entries(form ?? {}).flatMap(([name, value]) =>
-    [value].flat().map((each): [string, string] => [name, each])
+    [value].flat().map((entry): [string, string] => [name, entry])
   )
   if (!file) {
     const type = 'application/x-www-form-urlencoded'
     return form ? { type, body: new URLSearchParams(fields).toString() } : { type }
   }
-  const part = (about: string) => `--${BOUNDARY}\r\ncontent-disposition: form-data; ${about}\r\n`
-  const begun = fields.map(([name, value]) => `${part(`name="${name}"`)}\r\n${value}\r\n`).join('')
-  const head = `${part(`name="${file.field}"; filename="photo"`)}content-type: ${file.type}\r\n\r\n`
+  const formatPartHeader = (disposition: string) =>
+    `--${BOUNDARY}\r\ncontent-disposition: form-data; ${disposition}\r\n`
+  const fieldParts = fields.map(([name, value]) => `${formatPartHeader(`name="${name}"`)}\r\n${value}\r\n`).join('')
+  const head = `${formatPartHeader(`name="${file.field}"; filename="photo"`)}content-type: ${file.type}\r\n\r\n`
   return {
     type: `multipart/form-data; boundary=${BOUNDARY}`,
-    body: Buffer.concat([Buffer.from(begun + head), file.bytes, Buffer.from(`\r\n--${BOUNDARY}--\r\n`)])
+    body: Buffer.concat([Buffer.from(fieldParts + head), file.bytes, Buffer.from(`\r\n--${BOUNDARY}--\r\n`)])
   }
 }

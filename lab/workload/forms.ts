@@ -1,4 +1,4 @@
-import type { Form, Pressed } from './browser.ts'
+import type { FormSubmission, FormValues } from './browser.ts'
 
 interface Field {
   name: string
@@ -31,7 +31,7 @@ export class PageForm {
   }
 
   /** The button that posts there, with this value if it has one. */
-  button(action: string, value = ''): Button | undefined {
+  findButton(action: string, value = ''): Button | undefined {
     return this.buttons.find(button => button.action === action && button.value === value)
   }
 
@@ -40,39 +40,41 @@ export class PageForm {
    * place of what its fields hold.
    * @throws when the form has no such field
    */
-  press(typed: Form = {}, button?: Button): Pressed {
+  buildSubmission(values: FormValues = {}, button?: Button): FormSubmission {
     const form: Record<string, string | string[]> = {}
     for (const { name, value, isSent } of this.fields) {
-      if (!isSent || name in typed) continue
-      const known = form[name]
-      form[name] = known === undefined ? value : [known, value].flat()
+      if (!isSent || name in values) continue
+      const existing = form[name]
+      form[name] = existing === undefined ? value : [existing, value].flat()
     }
-    const unknown = Object.keys(typed).find(name => !this.has(name))
-    if (unknown !== undefined) throw new Error(`the form of ${this.action} has no field ${unknown}`)
-    const pressed = button?.name ? { [button.name]: button.value } : {}
-    return { path: button?.action ?? this.action, form: { ...form, ...typed, ...pressed } }
+    const unknownField = Object.keys(values).find(name => !this.has(name))
+    if (unknownField !== undefined) throw new Error(`the form of ${this.action} has no field ${unknownField}`)
+    const buttonValue = button?.name ? { [button.name]: button.value } : {}
+    return { path: button?.action ?? this.action, form: { ...form, ...values, ...buttonValue } }
   }
 }
 
 /** A tag, and its attributes. */
-const TAGS = /<(\/?)(form|input|textarea|button)\b((?:[^>"]|"[^"]*")*)>/g
+const FORM_TAG_PATTERN = /<(\/?)(form|input|textarea|button)\b((?:[^>"]|"[^"]*")*)>/g
 
 /**
  * The forms of one of our pages. A field or a button belongs to the form around it, or to the one that it names.
  * @param hasScripts the list's script takes that name off what is outside of the rows, and where its buttons post to
  */
-export function readForms(html: string, hasScripts = false): PageForm[] {
+export function parseForms(html: string, hasScripts = false): PageForm[] {
   const forms: PageForm[] = []
   /** All that may belong to a form that comes later. */
   const controls: { owner: PageForm | string | undefined; tag: string; attributes: string; text: string }[] = []
-  let around: PageForm | undefined
-  for (const { 0: whole, 1: end, 2: tag = '', 3: attributes = '', index } of html.matchAll(TAGS)) {
+  let currentForm: PageForm | undefined
+  for (const { 0: match, 1: closingSlash, 2: tag = '', 3: attributes = '', index } of html.matchAll(FORM_TAG_PATTERN)) {
     if (tag === 'form') {
-      around = end ? undefined : new PageForm(attribute(attributes, 'id') ?? '', attribute(attributes, 'action') ?? '')
-      if (around) forms.push(around)
-    } else if (!end) {
-      const owner = (hasScripts ? undefined : attribute(attributes, 'form')) ?? around
-      const start = index + whole.length
+      currentForm = closingSlash
+        ? undefined
+        : new PageForm(findAttribute(attributes, 'id') ?? '', findAttribute(attributes, 'action') ?? '')
+      if (currentForm) forms.push(currentForm)
+    } else if (!closingSlash) {
+      const owner = (hasScripts ? undefined : findAttribute(attributes, 'form')) ?? currentForm
+      const start = index + match.length
       const text = tag === 'textarea' ? html.slice(start, html.indexOf('</textarea>', start)) : ''
       controls.push({ owner, tag, attributes, text })
     }
@@ -80,38 +82,39 @@ export function readForms(html: string, hasScripts = false): PageForm[] {
   for (const { owner, tag, attributes, text } of controls) {
     const form = typeof owner === 'string' ? forms.find(({ id }) => id === owner) : owner
     if (!form) continue
-    const name = attribute(attributes, 'name') ?? ''
-    const value = attribute(attributes, 'value')
+    const name = findAttribute(attributes, 'name') ?? ''
+    const value = findAttribute(attributes, 'value')
     if (tag === 'button') {
-      const isMoved = hasScripts && attribute(attributes, 'form') !== undefined
-      const action = (isMoved ? undefined : attribute(attributes, 'formaction')) ?? form.action
+      const isReassigned = hasScripts && findAttribute(attributes, 'form') !== undefined
+      const action = (isReassigned ? undefined : findAttribute(attributes, 'formaction')) ?? form.action
       form.buttons.push({ name, value: value ?? '', action })
     } else if (name !== '') {
-      const type = attribute(attributes, 'type') ?? ''
-      const isBox = type === 'checkbox' || type === 'radio'
-      const isTicked = /\schecked(?=[\s=]|$)/.test(attributes.replace(/"[^"]*"/g, '""'))
+      const type = findAttribute(attributes, 'type') ?? ''
+      const isCheckable = type === 'checkbox' || type === 'radio'
+      const isChecked = /\schecked(?=[\s=]|$)/.test(attributes.replace(/"[^"]*"/g, '""'))
       // A file is sent by `Browser.post`.
-      const isSent = isBox ? isTicked : type !== 'file'
+      const isSent = isCheckable ? isChecked : type !== 'file'
       // A line's end just after the tag is not part of the text.
-      const written = tag === 'textarea' ? unescapeHtml(text.replace(/^\r?\n/, '')) : (value ?? (isBox ? 'on' : ''))
-      form.fields.push({ name, value: written, isSent })
+      const fieldValue =
+        tag === 'textarea' ? unescapeHtml(text.replace(/^\r?\n/, '')) : (value ?? (isCheckable ? 'on' : ''))
+      form.fields.push({ name, value: fieldValue, isSent })
     }
   }
   return forms
 }
 
-const UNTOUCHED = { merge: '1', product_type: '', quantity: '1', unit: '', local: '', note: '' }
+const ADD_FORM_DEFAULTS = { merge: '1', product_type: '', quantity: '1', unit: '', local: '', note: '' }
 
 /**
  * The forms of a list's page, and the one with a field for each thing. That one is a page further (`/carrinho/novo`), and has
  * nothing that is not known here.
  */
-export function formsOfList(html: string, hasScripts = false): PageForm[] {
-  const forms = readForms(html, hasScripts)
+export function parseListPageForms(html: string, hasScripts = false): PageForm[] {
+  const forms = parseForms(html, hasScripts)
   const quick = forms.find(({ id }) => id === 'quick')
   if (!quick || forms.some(form => form.has('product_type'))) return forms
   const add = new PageForm('add', quick.action)
-  const fields = Object.entries(UNTOUCHED).map(([name, value]) => ({ name, value, isSent: true }))
+  const fields = Object.entries(ADD_FORM_DEFAULTS).map(([name, value]) => ({ name, value, isSent: true }))
   add.fields.push(...quick.fields.filter(({ name }) => name !== 'entry'), ...fields)
   add.buttons.push({ name: '', value: '', action: quick.action })
   return [...forms, add]
@@ -119,7 +122,7 @@ export function formsOfList(html: string, hasScripts = false): PageForm[] {
 
 /** The form that posts to `action` by itself, whatever its buttons do. */
 export const findForm = (html: string, action: string): PageForm | undefined =>
-  readForms(html).find(form => form.action === action)
+  parseForms(html).find(form => form.action === action)
 
 /** @throws when the page has no such form */
 export function getForm(html: string, action: string): PageForm {
@@ -129,14 +132,14 @@ export function getForm(html: string, action: string): PageForm {
 }
 
 /** An attribute's value; undefined where the tag has none of that name. */
-export function attribute(attributes: string, name: string): string | undefined {
+export function findAttribute(attributes: string, name: string): string | undefined {
   const found = new RegExp(`(?:^|\\s)${name}="([^"]*)"`).exec(attributes)?.[1]
   return found === undefined ? undefined : unescapeHtml(found)
 }
 
-const CHARACTERS: Record<string, string> = { amp: '&', quot: '"', lt: '<', gt: '>' }
+const HTML_ENTITIES: Record<string, string> = { amp: '&', quot: '"', lt: '<', gt: '>' }
 
 export const unescapeHtml = (text: string): string =>
-  text.replace(/&(?:#(\d+)|(\w+));/g, (whole, code, name) =>
-    code ? String.fromCodePoint(Number(code)) : (CHARACTERS[name] ?? whole)
+  text.replace(/&(?:#(\d+)|(\w+));/g, (match, code, name) =>
+    code ? String.fromCodePoint(Number(code)) : (HTML_ENTITIES[name] ?? match)
   )

@@ -1,5 +1,5 @@
 /** `fail`: certainly not done. `unknown`: sent, and no answer tells whether it was done. Reads are never unknown. */
-export type Outcome = 'ok' | 'fail' | 'unknown'
+export type RequestOutcome = 'ok' | 'fail' | 'unknown'
 
 /** What is asked of a list, under a key. */
 export type WriteAction =
@@ -16,7 +16,7 @@ export type WriteAction =
   /** Takes an earlier write back. */
   | 'undo'
 
-export type Action =
+export type WorkloadAction =
   | WriteAction
   /** The list as JSON, every 20 ms, each on a connection of its own. */
   | 'probe'
@@ -30,22 +30,22 @@ export type Action =
   | 'final'
 
 /** Somebody's open page heard that the list is at this version: another line of `history.jsonl`. */
-export interface Heard {
+export interface LiveUpdateRecord {
   at: number
   who: string
   heard: number
 }
 
 /** One request; one line of `history.jsonl`. */
-export interface Line {
+export interface RequestRecord {
   /** Unix time in milliseconds at which it was sent. */
   at: number
   /** Until its answer, or until it was given up. */
   ms: number
   /** The owner of a list, or whoever else uses it: `c01`, `c01/2`. */
   who: string
-  what: Action
-  outcome: Outcome
+  what: WorkloadAction
+  outcome: RequestOutcome
   status?: number
   error?: string
   /** The web server, database node and balancer that the answer names. */
@@ -89,11 +89,19 @@ export interface Line {
   noted?: true
 }
 
-const WRITES: ReadonlySet<Action> = new Set<WriteAction>(['add', 'remove', 'tick', 'adjust', 'edit', 'clear', 'undo'])
-export const isWrite = (what: Action): what is WriteAction => WRITES.has(what)
+const WRITE_ACTIONS: ReadonlySet<WorkloadAction> = new Set<WriteAction>([
+  'add',
+  'remove',
+  'tick',
+  'adjust',
+  'edit',
+  'clear',
+  'undo'
+])
+export const isWriteAction = (action: WorkloadAction): action is WriteAction => WRITE_ACTIONS.has(action)
 
 /** Whose list a line is about. */
-export const listOf = (line: Pick<Line, 'who'>): string => line.who.split('/', 1)[0] as string
+export const getListName = (record: Pick<RequestRecord, 'who'>): string => record.who.split('/', 1)[0] as string
 
 /** What the runner asks of the workload. */
 export interface WorkloadOptions {

@@ -1,13 +1,13 @@
 import { randomUUID } from 'node:crypto'
-import type { Answer, Browser, Form, Pressed } from './browser.ts'
-import { attribute, formsOfList, type PageForm, readForms, unescapeHtml } from './forms.ts'
+import type { FormSubmission, FormValues, HttpResponse, SimulatedBrowser } from './browser.ts'
+import { findAttribute, type PageForm, parseForms, parseListPageForms, unescapeHtml } from './forms.ts'
 
 /** An account's first list. */
-const FIRST = '/carrinho'
-export const LIST = `${FIRST}/`
+const FIRST_LIST_BASE = '/carrinho'
+export const FIRST_LIST_PATH = `${FIRST_LIST_BASE}/`
 
 /** What a page shows of an item. */
-export interface Row {
+export interface ItemRow {
   id: string
   name: string
   done: boolean
@@ -17,7 +17,7 @@ export interface Row {
 }
 
 /** An item as somebody asks for it. */
-export interface Entry {
+export interface NewItem {
   name: string
   quantity: number
   unit: string
@@ -25,108 +25,120 @@ export interface Entry {
 }
 
 /** One request that writes. Sent again it is the same write, as its key is in it. */
-export interface Sending {
+export interface WriteRequest {
   key: string
-  send: (browser: Browser) => Promise<Answer>
+  send: (browser: SimulatedBrowser) => Promise<HttpResponse>
 }
 
 /** Reads `1,5 kg`; one of what has no unit is not written. */
-const readAmount = (text: string): number => Math.round((Number.parseFloat(text.replace(',', '.')) || 1) * 1_000)
+const parseThousandths = (text: string): number => Math.round((Number.parseFloat(text.replace(',', '.')) || 1) * 1_000)
 
-const ROWS = /<li id="item-[^"]*" data-item="(\d+)"([^>]*)>(.*?)<\/li>/gs
+const ROW_PATTERN = /<li id="item-[^"]*" data-item="(\d+)"([^>]*)>(.*?)<\/li>/gs
 
 /** The list's page as a customer has it open: what it shows, and what can be sent from it. What it does not offer is undefined. */
 export class ListPage {
-  rows: readonly Row[]
+  rows: readonly ItemRow[]
   readonly hasScripts: boolean
   readonly #forms: readonly PageForm[]
-  readonly #account: string
+  readonly #accountId: string
   /** Where the list is, for whoever opened it. */
   readonly #base: string
 
   /** @param hasScripts sends what the page's scripts send, else what its forms do without them */
   constructor(html: string, hasScripts: boolean) {
-    this.rows = Array.from(html.matchAll(ROWS), ([, id = '', about = '', row = '']) => ({
+    this.rows = Array.from(html.matchAll(ROW_PATTERN), ([, id = '', attributes = '', row = '']) => ({
       id,
       name: unescapeHtml(/<span class="i">([^<]*)</.exec(row)?.[1] ?? ''),
-      done: attribute(about, 'data-version') !== undefined,
-      thousandths: readAmount(/<button name="artigo"[^>]*>([^<]*)</.exec(row)?.[1] ?? ''),
-      version: attribute(about, 'data-version') ?? ''
+      done: findAttribute(attributes, 'data-version') !== undefined,
+      thousandths: parseThousandths(/<button name="artigo"[^>]*>([^<]*)</.exec(row)?.[1] ?? ''),
+      version: findAttribute(attributes, 'data-version') ?? ''
     }))
-    this.#forms = formsOfList(html, hasScripts)
+    this.#forms = parseListPageForms(html, hasScripts)
     this.hasScripts = hasScripts
-    this.#account = attribute(/<body([^>]*)>/.exec(html)?.[1] ?? '', 'data-user') ?? ''
-    this.#base = attribute(/<item-list([^>]*)>/.exec(html)?.[1] ?? '', 'base') ?? FIRST
+    this.#accountId = findAttribute(/<body([^>]*)>/.exec(html)?.[1] ?? '', 'data-user') ?? ''
+    this.#base = findAttribute(/<item-list([^>]*)>/.exec(html)?.[1] ?? '', 'base') ?? FIRST_LIST_BASE
   }
 
   /**
    * @param asText in the one field, as people type: `2 kg arroz @Lidl`; else in a field for each
    * @param key another one than the page's, from which several are added
    */
-  add({ name, quantity, unit, shop }: Entry, asText: boolean, key?: string): Sending | undefined {
+  add({ name, quantity, unit, shop }: NewItem, asText: boolean, key?: string): WriteRequest | undefined {
     const amount = String(quantity).replace('.', ',')
-    const typed: Form = asText
+    const values: FormValues = asText
       ? { entry: [amount, unit, name, shop && `@${shop}`].filter(Boolean).join(' ') }
       : { product_type: name, quantity: amount, unit, local: shop }
-    return this.#press(`${this.#base}/`, '', key === undefined ? typed : { ...typed, operation: key })
+    return this.#submitForm(`${this.#base}/`, '', key === undefined ? values : { ...values, operation: key })
   }
 
-  tick({ id }: Row, done: boolean): Sending | undefined {
-    if (this.hasScripts) return this.#tell('marcar', done ? { done: [id], open: [] } : { done: [], open: [id] })
+  tick({ id }: ItemRow, done: boolean): WriteRequest | undefined {
+    if (this.hasScripts) return this.#postJson('marcar', done ? { done: [id], open: [] } : { done: [], open: [id] })
     const boxes = this.rows.filter(row => (row.id === id ? done : row.done)).map(row => row.id)
-    return this.#press(`${this.#base}/marcar`, '', { done: boxes })
+    return this.#submitForm(`${this.#base}/marcar`, '', { done: boxes })
   }
 
   /** − or +, by as many thousandths. Without scripts that is on the item's page, and so is deleting. */
-  adjust({ id }: Row, delta: number): Sending | undefined {
-    return this.hasScripts ? this.#tell('quantidade', { step: `${id}:${delta}` }) : undefined
+  adjust({ id }: ItemRow, delta: number): WriteRequest | undefined {
+    return this.hasScripts ? this.#postJson('quantidade', { step: `${id}:${delta}` }) : undefined
   }
 
-  remove({ id }: Row): Sending | undefined {
-    return this.hasScripts ? this.#tell('apagar', { id }) : undefined
+  remove({ id }: ItemRow): WriteRequest | undefined {
+    return this.hasScripts ? this.#postJson('apagar', { id }) : undefined
   }
 
   /** Takes away all that is ticked. */
-  clear(): Sending | undefined {
+  clear(): WriteRequest | undefined {
     const was = this.rows.filter(({ done }) => done).map(({ id, version }) => `${id}:${version}`)
-    return this.hasScripts ? this.#tell('limpar', { was: was.join() }) : this.#press(`${this.#base}/limpar`)
+    return this.hasScripts ? this.#postJson('limpar', { was: was.join() }) : this.#submitForm(`${this.#base}/limpar`)
   }
 
   /** Without scripts only what was done last can be taken back, by the button beside its message. */
-  undo(version: number): Sending | undefined {
-    return this.hasScripts ? this.#tell('anular', { version }) : this.#press(`${this.#base}/anular`, String(version))
+  undo(version: number): WriteRequest | undefined {
+    return this.hasScripts
+      ? this.#postJson('anular', { version })
+      : this.#submitForm(`${this.#base}/anular`, String(version))
   }
 
   /** Fills in the form that has these fields and this button, and presses it. */
-  #press(action: string, value = '', typed: Form = {}): Sending | undefined {
-    const fields = Object.keys(typed)
-    const form = this.#forms.find(each => each.button(action, value) && fields.every(name => each.has(name)))
+  #submitForm(action: string, value = '', values: FormValues = {}): WriteRequest | undefined {
+    const fields = Object.keys(values)
+    const form = this.#forms.find(
+      candidate => candidate.findButton(action, value) && fields.every(name => candidate.has(name))
+    )
     if (!form) return undefined
-    const options = this.hasScripts ? this.#ofScript() : {}
-    return sendingOf(form.press(typed, form.button(action, value)), value || (typed.done ?? ''), options)
+    const options = this.hasScripts ? this.#getScriptOptions() : {}
+    return toWriteRequest(
+      form.buildSubmission(values, form.findButton(action, value)),
+      value || (values.done ?? ''),
+      options
+    )
   }
 
-  #tell(action: string, wanted: object): Sending {
+  #postJson(action: string, body: object): WriteRequest {
     const operation = randomUUID()
-    const token = String(this.#forms.find(form => form.has('csrf_token'))?.press().form.csrf_token)
-    const { accept, headers } = this.#ofScript()
+    const token = String(this.#forms.find(form => form.has('csrf_token'))?.buildSubmission().form.csrf_token)
+    const { accept, headers } = this.#getScriptOptions()
     const options = { accept, headers: { ...headers, 'x-csrf-token': token } }
     return {
       key: operation,
-      send: browser => browser.postJson(`${this.#base}/${action}`, { ...wanted, operation }, options)
+      send: browser => browser.postJson(`${this.#base}/${action}`, { ...body, operation }, options)
     }
   }
 
   /** By these a web server knows a page's script, and whose page it is. */
-  #ofScript() {
-    return { accept: 'application/json', headers: { 'x-account': this.#account } }
+  #getScriptOptions() {
+    return { accept: 'application/json', headers: { 'x-account': this.#accountId } }
   }
 }
 
 /** All that is done on one page has one key, and is told apart by what it is done to. */
-const sendingOf = (pressed: Pressed, what: string | readonly string[], options = {}): Sending => ({
-  key: `${pressed.form.operation} ${pressed.path} ${what}`.trim(),
-  send: browser => browser.post(pressed, options)
+const toWriteRequest = (
+  submission: FormSubmission,
+  target: string | readonly string[],
+  options = {}
+): WriteRequest => ({
+  key: `${submission.form.operation} ${submission.path} ${target}`.trim(),
+  send: browser => browser.post(submission, options)
 })
 
 /** The page of an item, to which its quantity leads without scripts. What it does not offer is undefined. */
@@ -136,32 +148,34 @@ export class ItemPage {
   readonly #base: string
 
   /** @param base where its list is */
-  constructor(html: string, { id }: Pick<Row, 'id'>, base = FIRST) {
-    this.#forms = readForms(html)
+  constructor(html: string, { id }: Pick<ItemRow, 'id'>, base = FIRST_LIST_BASE) {
+    this.#forms = parseForms(html)
     this.#id = id
     this.#base = base
   }
 
-  adjust(delta: number): Sending | undefined {
-    return this.#press(`${this.#base}/quantidade`, `${this.#id}:${delta}`)
+  adjust(delta: number): WriteRequest | undefined {
+    return this.#submitForm(`${this.#base}/quantidade`, `${this.#id}:${delta}`)
   }
 
-  remove(): Sending | undefined {
-    return this.#press(`${this.#base}/apagar`, this.#id)
+  remove(): WriteRequest | undefined {
+    return this.#submitForm(`${this.#base}/apagar`, this.#id)
   }
 
   /** Another quantity, typed; `change` is told the one that is there, in thousandths. */
-  edit(change: (seen: number) => number): { sending: Sending; seen: number; quantity: number } | undefined {
+  edit(
+    getNewQuantity: (current: number) => number
+  ): { request: WriteRequest; seen: number; quantity: number } | undefined {
     const form = this.#forms.find(({ action }) => action === `${this.#base}/artigo/${this.#id}`)
     if (!form) return undefined
-    const seen = readAmount(form.fields.find(({ name }) => name === 'seen_quantity')?.value ?? '')
-    const quantity = change(seen)
-    const typed = String(quantity / 1_000).replace('.', ',')
-    return { sending: sendingOf(form.press({ quantity: typed }), ''), seen, quantity }
+    const seen = parseThousandths(form.fields.find(({ name }) => name === 'seen_quantity')?.value ?? '')
+    const quantity = getNewQuantity(seen)
+    const quantityText = String(quantity / 1_000).replace('.', ',')
+    return { request: toWriteRequest(form.buildSubmission({ quantity: quantityText }), ''), seen, quantity }
   }
 
-  #press(action: string, value: string): Sending | undefined {
-    const form = this.#forms.find(each => each.button(action, value))
-    return form && sendingOf(form.press({}, form.button(action, value)), value)
+  #submitForm(action: string, value: string): WriteRequest | undefined {
+    const form = this.#forms.find(candidate => candidate.findButton(action, value))
+    return form && toWriteRequest(form.buildSubmission({}, form.findButton(action, value)), value)
   }
 }

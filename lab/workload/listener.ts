@@ -1,31 +1,31 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { Browser } from './browser.ts'
-import type { Heard } from './history.ts'
+import type { SimulatedBrowser } from './browser.ts'
+import type { LiveUpdateRecord } from './history.ts'
 
 /** As long as the site's own page waits for a sign, and before it asks again. */
-const SILENT_MS = 8_000
-const AGAIN_MS = 600
+const IDLE_TIMEOUT_MS = 8_000
+const RECONNECT_DELAY_MS = 600
 
 /** Hears of each change of a list, as its page does while somebody looks at it. */
-export async function listen(
-  browser: Browser,
+export async function listenForLiveUpdates(
+  browser: SimulatedBrowser,
   who: string,
-  tell: (heard: Heard) => void,
+  onUpdate: (update: LiveUpdateRecord) => void,
   signal: AbortSignal
 ): Promise<void> {
   while (!signal.aborted) {
-    let text = ''
-    const hear = (part: string) => {
-      text += part
-      const events = text.split('\n\n')
-      text = events.pop() ?? ''
+    let buffer = ''
+    const onData = (chunk: string) => {
+      buffer += chunk
+      const events = buffer.split('\n\n')
+      buffer = events.pop() ?? ''
       for (const event of events) {
         const [, data] = /^event: list\ndata: (.*)$/s.exec(event) ?? []
         const { version = null } = data ? (JSON.parse(data) as { version: number | null }) : {}
-        if (version !== null) tell({ at: performance.timeOrigin + performance.now(), who, heard: version })
+        if (version !== null) onUpdate({ at: performance.timeOrigin + performance.now(), who, heard: version })
       }
     }
-    await browser.listen('/eventos', hear, { silentMs: SILENT_MS, signal })
-    await sleep(AGAIN_MS, undefined, { signal }).catch(() => {})
+    await browser.readEventStream('/eventos', onData, { idleTimeoutMs: IDLE_TIMEOUT_MS, signal })
+    await sleep(RECONNECT_DELAY_MS, undefined, { signal }).catch(() => {})
   }
 }

@@ -5,49 +5,49 @@ import { open, unlink } from 'node:fs/promises'
 import { setTimeout as sleep } from 'node:timers/promises'
 
 /** One such moment. Unix time, and milliseconds. */
-export interface Standstill {
+export interface MachineStall {
   at: number
   ms: number
   what: 'disk' | 'processor'
 }
 
 /** Shorter ones are no news on any machine. */
-const WORTH_TELLING_MS = 20
+const MIN_STALL_MS = 20
 const TIMER_MS = 20
 /** Rarely enough not to be a load of its own. */
-const WRITE_EVERY_MS = 50
+const WRITE_INTERVAL_MS = 50
 const FILE = '/var/tmp/standstill'
 
-const tell = (standstill: Standstill) => {
-  if (standstill.ms >= WORTH_TELLING_MS) process.stdout.write(`${JSON.stringify(standstill)}\n`)
+const reportStall = (stall: MachineStall) => {
+  if (stall.ms >= MIN_STALL_MS) process.stdout.write(`${JSON.stringify(stall)}\n`)
 }
 
-let isOver = false
+let isStopped = false
 process.stdin.resume()
-for (const end of ['end', 'error']) process.stdin.on(end, () => (isOver = true))
+for (const event of ['end', 'error']) process.stdin.on(event, () => (isStopped = true))
 
-async function watchProcessor(): Promise<void> {
-  while (!isOver) {
+async function watchCpu(): Promise<void> {
+  while (!isStopped) {
     const at = Date.now()
     const before = performance.now()
     await sleep(TIMER_MS)
-    tell({ at, ms: Math.round(performance.now() - before - TIMER_MS), what: 'processor' })
+    reportStall({ at, ms: Math.round(performance.now() - before - TIMER_MS), what: 'processor' })
   }
 }
 
 async function watchDisk(): Promise<void> {
   const file = await open(FILE, 'w')
   const block = Buffer.alloc(4096, 1)
-  while (!isOver) {
+  while (!isStopped) {
     const at = Date.now()
     const before = performance.now()
     await file.write(block, 0, block.length, 0)
     await file.datasync()
-    tell({ at, ms: Math.round(performance.now() - before), what: 'disk' })
-    await sleep(WRITE_EVERY_MS)
+    reportStall({ at, ms: Math.round(performance.now() - before), what: 'disk' })
+    await sleep(WRITE_INTERVAL_MS)
   }
   await file.close()
   await unlink(FILE)
 }
 
-await Promise.all([watchProcessor(), watchDisk()])
+await Promise.all([watchCpu(), watchDisk()])

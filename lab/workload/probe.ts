@@ -1,45 +1,45 @@
-import { Browser } from './browser.ts'
-import type { Line, WorkloadOptions } from './history.ts'
-import { record } from './recorder.ts'
-import { signUp } from './sign-up.ts'
+import { SimulatedBrowser } from './browser.ts'
+import type { RequestRecord, WorkloadOptions } from './history.ts'
+import { sendAndRecord } from './recorder.ts'
+import { signUpThroughForm } from './sign-up.ts'
 
 /** Under way at most: in an outage more would only queue up before the customers. */
-const MOST_UNDER_WAY = 50
+const MAX_IN_FLIGHT = 50
 const PASSWORD = 'uma palavra-passe de laboratório'
 
 /** Looks at the list of an account of its own on a fixed rhythm, each time on a new connection and without waiting for earlier answers. */
-export class Probe {
+export class AvailabilityProbe {
   readonly #options: WorkloadOptions
-  readonly #write: (line: Line) => void
-  readonly #browser: Browser
+  readonly #onRecord: (record: RequestRecord) => void
+  readonly #browser: SimulatedBrowser
 
-  constructor(options: WorkloadOptions, write: (line: Line) => void) {
+  constructor(options: WorkloadOptions, onRecord: (record: RequestRecord) => void) {
     this.#options = options
-    this.#write = write
-    this.#browser = new Browser(options.site, false)
+    this.#onRecord = onRecord
+    this.#browser = new SimulatedBrowser(options.site, false)
   }
 
   /** The account whose list is looked at. Not part of the history. @throws when the site has no answer to it */
   async signUp(): Promise<void> {
     const { prefix, run } = this.#options
     const email = `${prefix}probe.${run}@example.org`
-    await signUp(this.#browser, { name: `Probe ${run}`, email, password: PASSWORD })
+    await signUpThroughForm(this.#browser, { name: `Probe ${run}`, email, password: PASSWORD })
   }
 
-  async look(signal: AbortSignal): Promise<void> {
-    const underWay = new Set<Promise<unknown>>()
+  async run(signal: AbortSignal): Promise<void> {
+    const inFlight = new Set<Promise<unknown>>()
     const startedAt = performance.now()
     for (let count = 0; !signal.aborted; count += 1) {
-      if (underWay.size < MOST_UNDER_WAY) {
-        const sent = record(this.#write, { who: 'probe', what: 'probe' }, () =>
+      if (inFlight.size < MAX_IN_FLIGHT) {
+        const pending = sendAndRecord(this.#onRecord, { who: 'probe', what: 'probe' }, () =>
           this.#browser.get('/carrinho/', { accept: 'application/json' })
         )
-        underWay.add(sent)
-        sent.finally(() => underWay.delete(sent))
+        inFlight.add(pending)
+        pending.finally(() => inFlight.delete(pending))
       }
       const nextAt = startedAt + (count + 1) * this.#options.probeEveryMs
       await new Promise(resolve => setTimeout(resolve, Math.max(0, nextAt - performance.now())))
     }
-    await Promise.allSettled(underWay)
+    await Promise.allSettled(inFlight)
   }
 }

@@ -1,62 +1,62 @@
-import { type Answer, NoAnswer } from './browser.ts'
-import { type Action, isWrite, type Line, type Outcome } from './history.ts'
+import { type HttpResponse, NoResponseError } from './browser.ts'
+import { isWriteAction, type RequestOutcome, type RequestRecord, type WorkloadAction } from './history.ts'
 
 /** A write is done at these, and at no other. */
-const DONE = new Set([200, 201, 204, 302, 303])
+const SUCCESS_STATUSES = new Set([200, 201, 204, 302, 303])
 
 /** The one place that decides what an answer, or its absence, means. */
-export function judge(isWrite: boolean, result: Answer | NoAnswer): Outcome {
-  if (result instanceof NoAnswer) return isWrite && result.sent ? 'unknown' : 'fail'
-  if (DONE.has(result.status)) return 'ok'
+export function classifyOutcome(isWrite: boolean, result: HttpResponse | NoResponseError): RequestOutcome {
+  if (result instanceof NoResponseError) return isWrite && result.sent ? 'unknown' : 'fail'
+  if (SUCCESS_STATUSES.has(result.status)) return 'ok'
   // A balancer or server that answers 5xx may have lost the answer of a write that was carried out.
   return isWrite && result.status >= 500 ? 'unknown' : 'fail'
 }
 
-export interface Recorded {
-  line: Line
-  answer: Answer | undefined
+export interface RecordedRequest {
+  record: RequestRecord
+  response: HttpResponse | undefined
 }
 
-const header = (answer: Answer, name: string) => {
-  const value = answer.headers[name]
+const getHeader = (response: HttpResponse, name: string) => {
+  const value = response.headers[name]
   return Array.isArray(value) ? value[0] : value
 }
 
 /** Sends once, and hands the line to `write` whatever happens. */
-export async function record(
-  write: (line: Line) => void,
-  about: { who: string; what: Action } & Partial<Line>,
-  send: () => Promise<Answer>,
-  read?: (answer: Answer, line: Line) => void
-): Promise<Recorded> {
+export async function sendAndRecord(
+  onRecord: (record: RequestRecord) => void,
+  fields: { who: string; what: WorkloadAction } & Partial<RequestRecord>,
+  send: () => Promise<HttpResponse>,
+  onResponse?: (response: HttpResponse, record: RequestRecord) => void
+): Promise<RecordedRequest> {
   const at = performance.timeOrigin + performance.now()
-  let result: Answer | NoAnswer
+  let result: HttpResponse | NoResponseError
   try {
     result = await send()
   } catch (error) {
-    if (!(error instanceof NoAnswer)) throw error
+    if (!(error instanceof NoResponseError)) throw error
     result = error
   }
-  const line: Line = {
-    at: round(at),
-    ms: round(performance.timeOrigin + performance.now() - at),
-    ...about,
-    outcome: judge(isWrite(about.what), result)
+  const record: RequestRecord = {
+    at: roundToTenth(at),
+    ms: roundToTenth(performance.timeOrigin + performance.now() - at),
+    ...fields,
+    outcome: classifyOutcome(isWriteAction(fields.what), result)
   }
-  const answer = result instanceof NoAnswer ? undefined : result
-  if (result instanceof NoAnswer) line.error = result.code
+  const response = result instanceof NoResponseError ? undefined : result
+  if (result instanceof NoResponseError) record.error = result.code
   else {
-    line.status = result.status
-    const server = header(result, 'x-served-by')
-    const node = header(result, 'x-database-node')
-    const balancer = header(result, 'x-balancer')
-    if (server) line.server = server
-    if (node) line.node = node
-    if (balancer) line.balancer = balancer
-    read?.(result, line)
+    record.status = result.status
+    const server = getHeader(result, 'x-served-by')
+    const node = getHeader(result, 'x-database-node')
+    const balancer = getHeader(result, 'x-balancer')
+    if (server) record.server = server
+    if (node) record.node = node
+    if (balancer) record.balancer = balancer
+    onResponse?.(result, record)
   }
-  write(line)
-  return { line, answer }
+  onRecord(record)
+  return { record, response }
 }
 
-const round = (ms: number) => Math.round(ms * 10) / 10
+const roundToTenth = (ms: number) => Math.round(ms * 10) / 10

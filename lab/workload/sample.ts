@@ -1,9 +1,9 @@
 // Puts the guide's sample accounts and items in, through the site's own forms, once the site answers. Harmless to repeat.
 import { setTimeout as sleep } from 'node:timers/promises'
-import { Browser } from './browser.ts'
+import { SimulatedBrowser } from './browser.ts'
 import { getForm } from './forms.ts'
-import { LIST, ListPage } from './list-page.ts'
-import { signUp } from './sign-up.ts'
+import { FIRST_LIST_PATH, ListPage } from './list-page.ts'
+import { signUpThroughForm } from './sign-up.ts'
 
 const site = process.env.SITE ?? 'http://localhost:8080'
 const password = 'palavra-passe-do-guia'
@@ -21,22 +21,22 @@ const accounts = [
 
 async function isReady(): Promise<boolean> {
   try {
-    return (await new Browser(site, false).get('/health/ready', { timeoutMs: 2_000 })).status === 200
+    return (await new SimulatedBrowser(site, false).get('/health/ready', { timeoutMs: 2_000 })).status === 200
   } catch {
     return false
   }
 }
 
-async function fill(account: (typeof accounts)[number]): Promise<void> {
-  const browser = new Browser(site)
-  const list = async () => browser.get(LIST, { accept: 'application/json' })
+async function seedAccount(account: (typeof accounts)[number]): Promise<void> {
+  const browser = new SimulatedBrowser(site)
+  const fetchList = async () => browser.get(FIRST_LIST_PATH, { accept: 'application/json' })
   const login = getForm((await browser.get('/login')).body, '/login')
-  await browser.post(login.press({ email: account.email, password }))
+  await browser.post(login.buildSubmission({ email: account.email, password }))
   // Items are for a new account alone: what its owner deleted must not come back with the next start.
-  if ((await list()).status !== 200) {
-    await signUp(browser, { name: account.name, email: account.email, password })
+  if ((await fetchList()).status !== 200) {
+    await signUpThroughForm(browser, { name: account.name, email: account.email, password })
     for (const [name, quantity, shop] of account.items) {
-      const page = new ListPage((await browser.get(LIST)).body, true)
+      const page = new ListPage((await browser.get(FIRST_LIST_PATH)).body, true)
       await page.add({ name, quantity, unit: '', shop }, false)?.send(browser)
     }
   }
@@ -48,4 +48,4 @@ for (let tries = 0; !(await isReady()); tries += 1) {
   if (tries === 240) throw new Error(`${site} was not ready within four minutes`)
   await sleep(1_000)
 }
-for (const account of accounts) await fill(account)
+for (const account of accounts) await seedAccount(account)

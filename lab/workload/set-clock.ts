@@ -3,9 +3,9 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 
-const INSPECTOR = 'http://127.0.0.1:9229/json/list'
+const INSPECTOR_URL = 'http://127.0.0.1:9229/json/list'
 
-const setClock = (aheadMs: number) => `{
+const buildClockScript = (aheadMs: number) => `{
   globalThis.RightDate ??= Date
   const now = () => RightDate.now() + ${aheadMs}
   globalThis.Date = ${aheadMs} === 0 ? RightDate : class Date extends RightDate {
@@ -15,16 +15,16 @@ const setClock = (aheadMs: number) => `{
   process.getBuiltinModule('node:inspector').close()
 }`
 
-const server = readdirSync('/proc').find(
+const serverPid = readdirSync('/proc').find(
   entry => /^\d+$/.test(entry) && /\0dist\/cli\.js\0serve\0/.test(readFileSync(`/proc/${entry}/cmdline`, 'utf8'))
 )
-if (!server) throw new Error('no web server runs here')
-process.kill(Number(server), 'SIGUSR1')
+if (!serverPid) throw new Error('no web server runs here')
+process.kill(Number(serverPid), 'SIGUSR1')
 let targets: { webSocketDebuggerUrl: string }[] = []
 for (let tries = 0; targets.length === 0 && tries < 50; tries += 1) {
   await sleep(50)
-  targets = await fetch(INSPECTOR).then(
-    answer => answer.json() as Promise<typeof targets>,
+  targets = await fetch(INSPECTOR_URL).then(
+    response => response.json() as Promise<typeof targets>,
     () => []
   )
 }
@@ -33,6 +33,10 @@ if (!target) throw new Error('the web server opens no inspector')
 const socket = new WebSocket(target.webSocketDebuggerUrl)
 await new Promise(resolve => socket.addEventListener('open', resolve))
 socket.send(
-  JSON.stringify({ id: 1, method: 'Runtime.evaluate', params: { expression: setClock(Number(process.argv[2])) } })
+  JSON.stringify({
+    id: 1,
+    method: 'Runtime.evaluate',
+    params: { expression: buildClockScript(Number(process.argv[2])) }
+  })
 )
 await new Promise(resolve => socket.addEventListener('close', resolve))

@@ -1,17 +1,17 @@
 import type { WriteAction } from './history.ts'
 
 /** More than what a family buys in a week. A soak reaches it, and nothing else does. */
-export const LONGEST_LIST = 90
+export const MAX_WORKLOAD_LIST_ITEMS = 90
 
 /** What is known of a list when the dice fall. */
-export interface Listed {
+export interface ShoppingState {
   open: number
   ticked: number
   /** The account's items: those that were added, and those that were taken away, some perhaps. */
   added: number
   removed: number
   /** The last write that can be taken back, and how many items that would take away, or bring back. */
-  undoable: { takesAway: number; bringsBack: number } | undefined
+  undoable: { wouldRemove: number; wouldRestore: number } | undefined
   /** The phone has no signal: only what the open page can do by itself. */
   isOffline?: boolean
 }
@@ -21,30 +21,30 @@ export interface Listed {
  * list is full; and of what stays, much is ticked off.
  * @param chance a number from 0 to 1, as the dice fall
  */
-export function choose(
-  { open, ticked, added, removed, undoable, isOffline = false }: Listed,
-  chance: number
+export function chooseNextAction(
+  { open, ticked, added, removed, undoable, isOffline = false }: ShoppingState,
+  random: number
 ): WriteAction | 'untick' {
-  const listed = open + ticked
-  if (listed >= LONGEST_LIST) return 'remove'
-  if (listed <= 2) return 'add'
-  const mayTake = (count: number) => 2 * (removed + count) <= added
+  const itemCount = open + ticked
+  if (itemCount >= MAX_WORKLOAD_LIST_ITEMS) return 'remove'
+  if (itemCount <= 2) return 'add'
+  const canRemove = (count: number) => 2 * (removed + count) <= added
   const weights: [WriteAction | 'untick', number][] = [
-    ['remove', mayTake(1) ? 0.12 : 0],
-    ['clear', !isOffline && ticked > 0 && mayTake(ticked) ? 0.06 : 0],
-    ['undo', undoable && (undoable.takesAway === 0 || mayTake(undoable.takesAway)) ? regret(undoable) : 0],
+    ['remove', canRemove(1) ? 0.12 : 0],
+    ['clear', !isOffline && ticked > 0 && canRemove(ticked) ? 0.06 : 0],
+    ['undo', undoable && (undoable.wouldRemove === 0 || canRemove(undoable.wouldRemove)) ? getUndoWeight(undoable) : 0],
     ['tick', open > 0 ? 0.16 : 0],
     ['untick', ticked > 0 ? 0.05 : 0],
     ['adjust', open > 0 ? 0.14 : 0],
     ['edit', isOffline ? 0 : 0.06]
   ]
-  let left = chance
-  for (const [what, weight] of weights) {
-    if (left < weight) return what
-    left -= weight
+  let remaining = random
+  for (const [action, weight] of weights) {
+    if (remaining < weight) return action
+    remaining -= weight
   }
   return 'add'
 }
 
 /** What went is what people want back. */
-const regret = ({ bringsBack }: { bringsBack: number }): number => (bringsBack > 0 ? 0.35 : 0.08)
+const getUndoWeight = ({ wouldRestore }: { wouldRestore: number }): number => (wouldRestore > 0 ? 0.35 : 0.08)

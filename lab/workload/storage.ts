@@ -8,10 +8,10 @@ import { open, readFile, rename, unlink, writeFile } from 'node:fs/promises'
 import { createInterface } from 'node:readline'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { promisify } from 'node:util'
-import { Browser } from './browser.ts'
+import { SimulatedBrowser } from './browser.ts'
 
 /** One file, or one asset, written or read. */
-export interface FileLine {
+export interface FileOperationRecord {
   /** Unix time in milliseconds at which it began. */
   at: number
   ms: number
@@ -27,7 +27,7 @@ export interface FileLine {
   error?: string
 }
 
-export interface StorageOptions {
+export interface StorageWorkloadOptions {
   storage: string
   host: string
   /** A folder that the host has mounted, a folder on an NFS server, which libnfs reaches without a mount, or the site's address. */
@@ -42,78 +42,78 @@ interface Storage {
 }
 
 /** As the application keeps its pictures: written beside, flushed, renamed. */
-const mounted = (folder: string): Storage => ({
+const createMountedStorage = (folder: string): Storage => ({
   async write(name, content) {
-    const beside = `${folder}/.${name}.new`
-    const file = await open(beside, 'w')
+    const tempPath = `${folder}/.${name}.new`
+    const file = await open(tempPath, 'w')
     try {
       await file.writeFile(content)
       await file.sync()
     } finally {
       await file.close()
     }
-    await rename(beside, `${folder}/${name}`)
+    await rename(tempPath, `${folder}/${name}`)
   },
   read: name => readFile(`${folder}/${name}`)
 })
 
-const run = promisify(execFile)
+const execFileAsync = promisify(execFile)
 /** A kernel's hard mount would wait for ever; this is a soft one. */
-const GIVEN_UP_AFTER_MS = 2_000
+const NFS_TIMEOUT_MS = 2_000
 
-const throughLibnfs = (url: string): Storage => {
-  const options = { timeout: GIVEN_UP_AFTER_MS, killSignal: 'SIGKILL', encoding: 'buffer', maxBuffer: 2 ** 24 } as const
-  const urlOf = (name: string) => `${url}/${name}?version=4`
-  const explain = (error: unknown): never => {
-    const said = String((error as { stderr?: Buffer }).stderr ?? '')
-    const code = /NOENT/.test(said) ? 'ENOENT' : (/NFS4?ERR_\w+|E[A-Z]{4,}/.exec(said)?.[0] ?? 'no answer')
-    throw Object.assign(new Error(said), { code })
+const createLibnfsStorage = (url: string): Storage => {
+  const options = { timeout: NFS_TIMEOUT_MS, killSignal: 'SIGKILL', encoding: 'buffer', maxBuffer: 2 ** 24 } as const
+  const getFileUrl = (name: string) => `${url}/${name}?version=4`
+  const rethrowWithCode = (error: unknown): never => {
+    const stderr = String((error as { stderr?: Buffer }).stderr ?? '')
+    const code = /NOENT/.test(stderr) ? 'ENOENT' : (/NFS4?ERR_\w+|E[A-Z]{4,}/.exec(stderr)?.[0] ?? 'no answer')
+    throw Object.assign(new Error(stderr), { code })
   }
   return {
     async write(name, content) {
       const local = `/tmp/${name}`
       await writeFile(local, content)
-      await run('nfs-cp', [local, urlOf(name)], options)
-        .catch(explain)
+      await execFileAsync('nfs-cp', [local, getFileUrl(name)], options)
+        .catch(rethrowWithCode)
         .finally(() => unlink(local))
     },
-    read: async name => (await run('nfs-cat', [urlOf(name)], options).catch(explain)).stdout
+    read: async name => (await execFileAsync('nfs-cat', [getFileUrl(name)], options).catch(rethrowWithCode)).stdout
   }
 }
 
-const hashOf = (content: Buffer | string) => createHash('sha256').update(content).digest('hex')
+const sha256 = (content: Buffer | string) => createHash('sha256').update(content).digest('hex')
 
-const options = JSON.parse(process.argv[2] ?? '{}') as StorageOptions
-let isOver = false
-const known: string[] = []
+const options = JSON.parse(process.argv[2] ?? '{}') as StorageWorkloadOptions
+let isStopped = false
+const acknowledgedNames: string[] = []
 const input = createInterface({ input: process.stdin })
-let rests = false
+let isPaused = false
 input.on('line', text => {
-  const told = JSON.parse(text) as { name: string } | { rests: boolean }
-  if ('name' in told) known.push(told.name)
-  else rests = told.rests
+  const message = JSON.parse(text) as { name: string } | { rests: boolean }
+  if ('name' in message) acknowledgedNames.push(message.name)
+  else isPaused = message.rests
 })
 input.on('close', () => {
-  isOver = true
+  isStopped = true
 })
 
-async function record(
-  what: FileLine['what'],
+async function runAndRecord(
+  what: FileOperationRecord['what'],
   name: string | undefined,
-  act: () => Promise<Partial<FileLine>>
+  action: () => Promise<Partial<FileOperationRecord>>
 ): Promise<void> {
   const at = performance.timeOrigin + performance.now()
-  let result: Partial<FileLine>
+  let result: Partial<FileOperationRecord>
   try {
-    result = await act()
+    result = await action()
   } catch (error) {
     const { code } = error as { code?: string }
     result = { outcome: code === 'ENOENT' ? 'missing' : 'fail', error: code ?? String(error) }
   }
   const ms = performance.timeOrigin + performance.now() - at
-  const line = {
-    at: round(at),
-    ms: round(ms),
+  const operation = {
+    at: roundToTenth(at),
+    ms: roundToTenth(ms),
     storage: options.storage,
     host: options.host,
     what,
@@ -121,60 +121,68 @@ async function record(
     name,
     ...result
   }
-  process.stdout.write(`${JSON.stringify(line)}\n`)
+  process.stdout.write(`${JSON.stringify(operation)}\n`)
 }
 
-const round = (ms: number) => Math.round(ms * 10) / 10
+const roundToTenth = (ms: number) => Math.round(ms * 10) / 10
 
 /** By turns, one at a time: what hangs is a gap, and no queue behind it. */
-async function repeat(act: () => Promise<void>): Promise<void> {
-  while (!isOver) {
+async function repeatUntilStopped(action: () => Promise<void>): Promise<void> {
+  while (!isStopped) {
     const nextAt = performance.now() + options.everyMs
-    if (!rests) await act()
+    if (!isPaused) await action()
     await sleep(Math.max(0, nextAt - performance.now()))
   }
 }
 
 /** From a thumbnail to a small picture. */
-const LEAST_BYTES = 2_000
-const MOST_BYTES = 60_000
+const MIN_FILE_BYTES = 2_000
+const MAX_FILE_BYTES = 60_000
 
-async function useFiles(storage: Storage): Promise<void> {
-  const writeOne = () => {
-    const content = randomBytes(randomInt(LEAST_BYTES, MOST_BYTES))
-    const name = hashOf(content)
-    return record('write', name, async () => {
+async function writeAndReadFiles(storage: Storage): Promise<void> {
+  const writeRandomFile = () => {
+    const content = randomBytes(randomInt(MIN_FILE_BYTES, MAX_FILE_BYTES))
+    const name = sha256(content)
+    return runAndRecord('write', name, async () => {
       await storage.write(name, content)
       return {}
     })
   }
   let newest: string | undefined
-  const readOne = async () => {
+  const readNextFile = async () => {
     // Once each as soon as it is known of, and old ones between.
-    const name = known.at(-1) === newest ? known[randomInt(known.length || 1)] : known.at(-1)
-    newest = known.at(-1)
+    const name =
+      acknowledgedNames.at(-1) === newest
+        ? acknowledgedNames[randomInt(acknowledgedNames.length || 1)]
+        : acknowledgedNames.at(-1)
+    newest = acknowledgedNames.at(-1)
     if (name === undefined) return
-    await record('read', name, async () => ({ outcome: hashOf(await storage.read(name)) === name ? 'ok' : 'wrong' }))
+    await runAndRecord('read', name, async () => ({
+      outcome: sha256(await storage.read(name)) === name ? 'ok' : 'wrong'
+    }))
   }
-  await Promise.all([repeat(writeOne), repeat(readOne)])
+  await Promise.all([repeatUntilStopped(writeRandomFile), repeatUntilStopped(readNextFile)])
 }
 
 /** The web content, as browsers get it: the style sheet that the login page names. */
 async function readAssets(site: string): Promise<void> {
-  const browser = new Browser(site, false)
+  const browser = new SimulatedBrowser(site, false)
   const asset = /\/static\/main\.\w+\.css/.exec((await browser.get('/login')).body)?.[0]
   if (asset === undefined) throw new Error('the login page names no style sheet')
-  const whole = hashOf((await browser.get(asset)).body)
-  await repeat(() =>
-    record('asset', undefined, async () => {
+  const expectedHash = sha256((await browser.get(asset)).body)
+  await repeatUntilStopped(() =>
+    runAndRecord('asset', undefined, async () => {
       const { status, headers, body } = await browser.get(asset)
       const host = String(headers['x-served-by'] ?? options.host)
       if (status !== 200) return { host, outcome: 'fail', error: String(status) }
-      return { host, outcome: hashOf(body) === whole ? 'ok' : 'wrong' }
+      return { host, outcome: sha256(body) === expectedHash ? 'ok' : 'wrong' }
     })
   )
 }
 
 if (options.where.startsWith('http:')) await readAssets(options.where)
-else await useFiles(options.where.startsWith('nfs:') ? throughLibnfs(options.where) : mounted(options.where))
+else
+  await writeAndReadFiles(
+    options.where.startsWith('nfs:') ? createLibnfsStorage(options.where) : createMountedStorage(options.where)
+  )
 process.exit()

@@ -1,7 +1,7 @@
-import type { Answer } from './browser.ts'
+import type { HttpResponse } from './browser.ts'
 
 /** What an answer says of a write. */
-export interface Told {
+export interface WriteResult {
   /** Why nothing was done, where that is an error. */
   refused?: string
   /** Nothing was changed: it was not there; or, where it was to be added, it was. */
@@ -17,15 +17,15 @@ export interface Told {
 }
 
 /** A script is told in JSON; who has none, by the message of the next page, which the browser carries there in a cookie. */
-export function readTold(answer: Answer): Told {
-  const { status, headers, body } = answer
+export function parseWriteResult(response: HttpResponse): WriteResult {
+  const { status, headers, body } = response
   if (status === 404 || status === 409) return { refused: String(status) }
-  if (String(headers['content-type'] ?? '').startsWith('application/json')) return readJson(JSON.parse(body))
+  if (String(headers['content-type'] ?? '').startsWith('application/json')) return parseJsonResult(JSON.parse(body))
   const cookie = [headers['set-cookie'] ?? []].flat().find(line => /^(__Host-)?carrinho_flash=[^;]/.test(line))
-  return cookie ? readMessage(cookie.slice(cookie.indexOf('=') + 1)) : {}
+  return cookie ? parseFlashCookie(cookie.slice(cookie.indexOf('=') + 1)) : {}
 }
 
-interface Json {
+interface WriteResponseJson {
   status?: string
   version?: number
   missing?: unknown[]
@@ -35,23 +35,31 @@ interface Json {
   removed?: number[]
 }
 
-const readJson = ({ status, version, missing = [], found, deleted, thousandths, removed }: Json): Told => ({
+const parseJsonResult = ({
+  status,
+  version,
+  missing = [],
+  found,
+  deleted,
+  thousandths,
+  removed
+}: WriteResponseJson): WriteResult => ({
   ...(version !== undefined && { version }),
   ...((status === 'again' || missing.length > 0 || found === false || deleted === false) && { missing: true }),
   ...(thousandths !== undefined && { left: thousandths }),
   ...(removed && { removed })
 })
 
-interface Message {
+interface FlashMessage {
   kind: 'success' | 'info' | 'error'
   key: string
   params?: { count?: number }
   undo?: { version: number }
 }
 
-function readMessage(value: string): Told {
+function parseFlashCookie(value: string): WriteResult {
   const [text = ''] = value.split('.')
-  const { kind, key, params, undo } = JSON.parse(Buffer.from(text, 'base64url').toString()) as Message
+  const { kind, key, params, undo } = JSON.parse(Buffer.from(text, 'base64url').toString()) as FlashMessage
   if (kind === 'error') return { refused: key }
   if (key === 'flash.nothingCleared') return { removed: [] }
   if (kind === 'info') return { missing: true }

@@ -1,18 +1,18 @@
 import type { Store } from '../open-store.ts'
-import type { Limits, LoginThrottle } from './login/throttle.ts'
-import type { InTurn } from './passwords/fair-queue.ts'
-import type { Passwords } from './passwords/hashing.ts'
+import type { AuthLimits, LoginThrottle } from './login/throttle.ts'
+import type { TaskQueue } from './passwords/fair-queue.ts'
+import type { PasswordHasher } from './passwords/hashing.ts'
 
 /** What the rules of accounts are made of. */
-export interface AccountParts {
+export interface AccountDeps {
   store: Store
-  passwords: Passwords
+  passwords: PasswordHasher
   throttle: LoginThrottle
-  limits: Limits
+  limits: AuthLimits
   /** Whether people are told by mail. */
   hasMail: boolean
   /** The queue for all work that hashes a password. */
-  turn: InTurn
+  hashQueue: TaskQueue
   /** Guesses at one secret wait for each other, and hold up nobody else meanwhile. */
-  guessInTurn: <R>(kind: string, secret: string, guess: () => Promise<R>) => Promise<R>
+  queueAttempt: <R>(kind: string, key: string, attempt: () => Promise<R>) => Promise<R>
 }

@@ -1,9 +1,9 @@
-import { cleanEmail } from '../shared/normalize-email.ts'
+import { cleanEmailAddress } from '../shared/normalize-email.ts'
 
 /** Browsers run this module too, so it uses nothing that old ones lack. */
 
 /** Where most people have their email: how each comes out when it is typed in a hurry, and how it ends. */
-const providers: Readonly<Record<string, string>> = {
+const PROVIDER_TYPOS: Readonly<Record<string, string>> = {
   'gmail.com': 'gmial gmai gmal gmil gamil gmaill gmali gnail gimail ggmail',
   'hotmail.com': 'hotmial hotmal hotmai hotmil hormail hotnail homail hotamil otmail',
   'outlook.com': 'outlok outloo oulook outook outllok outloook otlook',
@@ -11,36 +11,37 @@ const providers: Readonly<Record<string, string>> = {
   'icloud.com': 'iclod icoud iclould icluod',
   'sapo.pt': 'spao saop'
 }
-const known = new Map<string, readonly [name: string, ending: string]>()
-for (const provider of Object.keys(providers)) {
-  const [name = '', ending = ''] = provider.split('.')
-  for (const written of [name, ...(providers[provider] ?? '').split(' ')]) known.set(written, [name, ending])
+const providersBySpelling = new Map<string, readonly [name: string, suffix: string]>()
+for (const provider of Object.keys(PROVIDER_TYPOS)) {
+  const [name = '', suffix = ''] = provider.split('.')
+  for (const spelling of [name, ...(PROVIDER_TYPOS[provider] ?? '').split(' ')])
+    providersBySpelling.set(spelling, [name, suffix])
 }
 
 /** No domain ends so. */
-const notEnding = /^(?:con|cmo|ocm|comm|vom|xom)$/
+const INVALID_SUFFIX = /^(?:con|cmo|ocm|comm|vom|xom)$/
 /** Real country endings, but typing mistakes after a known provider. */
-const hardlyEnding = /^(?:co|cm|om)$/
+const UNLIKELY_SUFFIX = /^(?:co|cm|om)$/
 
-export interface EmailDoubt {
+export interface EmailTypo {
   email: string
   /** What was probably meant; without it something is missing, and nobody can say what. */
-  meant?: string
+  suggestion?: string
 }
 
 /** What is to be asked about an email before an account depends on it; undefined for one that looks right. */
-export function doubtOf(typed: string): EmailDoubt | undefined {
-  const email = cleanEmail(typed)
+export function detectEmailTypo(input: string): EmailTypo | undefined {
+  const email = cleanEmailAddress(input)
   if (!/^[^\s@]+@[^\s@]+$/u.test(email)) return undefined
   const at = email.lastIndexOf('@')
   const domain = email.slice(at + 1).toLowerCase()
   const [label = '', ...rest] = domain.split('.')
-  const provider = known.get(label)
-  const [name, usual] = provider ?? [label, 'com']
-  const written = rest.join('.')
-  const isSlip = notEnding.test(written) || (provider !== undefined && hardlyEnding.test(written))
-  const ending = isSlip || (provider !== undefined && written === '') ? usual : written
-  const meant = ending === '' ? name : `${name}.${ending}`
-  if (meant !== domain) return { email, meant: email.slice(0, at + 1) + meant }
-  return ending === '' ? { email } : undefined
+  const provider = providersBySpelling.get(label)
+  const [name, usualSuffix] = provider ?? [label, 'com']
+  const enteredSuffix = rest.join('.')
+  const isTypo = INVALID_SUFFIX.test(enteredSuffix) || (provider !== undefined && UNLIKELY_SUFFIX.test(enteredSuffix))
+  const suffix = isTypo || (provider !== undefined && enteredSuffix === '') ? usualSuffix : enteredSuffix
+  const correctedDomain = suffix === '' ? name : `${name}.${suffix}`
+  if (correctedDomain !== domain) return { email, suggestion: email.slice(0, at + 1) + correctedDomain }
+  return suffix === '' ? { email } : undefined
 }

@@ -1,26 +1,26 @@
 import type { Store } from '../open-store.ts'
-import { emailKey, formerEmailKey } from '../shared/normalize-email.ts'
+import { toLegacyLoginKey, toLoginKey } from '../shared/normalize-email.ts'
 import type { DbSession } from '../store/db-session.ts'
-import { clear } from './data/purge.ts'
+import { deleteAccountRows } from './data/purge.ts'
 
 /** Tries the older form of the login key first, as some accounts have only that one. */
 const findByEmail = async ({ accounts }: Store, db: DbSession, email: string) => {
-  const former = formerEmailKey(email)
-  const key = emailKey(email)
-  const account = former === key ? undefined : await accounts.findByEmailKey(db, former)
+  const legacyKey = toLegacyLoginKey(email)
+  const key = toLoginKey(email)
+  const account = legacyKey === key ? undefined : await accounts.findByEmailKey(db, legacyKey)
   return account ?? accounts.findByEmailKey(db, key)
 }
 
 /** Finds the account of an e-mail. One that another application added since the last `migrate` is not adopted yet. */
 export async function findAccount(store: Store, db: DbSession, email: string) {
-  const known = await findByEmail(store, db, email)
-  const account = known ?? (await store.accounts.findUnadopted(db, emailKey(email)))
-  return account && { ...account, isAdopted: known !== undefined }
+  const adopted = await findByEmail(store, db, email)
+  const account = adopted ?? (await store.accounts.findUnadopted(db, toLoginKey(email)))
+  return account && { ...account, isAdopted: adopted !== undefined }
 }
 
 /** Gives an account its login key. Does nothing if another account has that key by now. */
-export async function adopt(store: Store, db: DbSession, id: number, key: string): Promise<void> {
-  const isFirst = await db.repeatable(async maybeDone => {
+export async function adoptAccount(store: Store, db: DbSession, id: number, key: string): Promise<void> {
+  const isNewlyAdopted = await db.withRetry(async maybeDone => {
     try {
       return (await store.accounts.setEmailKey(db, id, key)) || maybeDone
     } catch (error) {
@@ -29,5 +29,5 @@ export async function adopt(store: Store, db: DbSession, id: number, key: string
     }
   })
   // Its items are its own. Other rows are left from an account with the same id that was deleted by hand.
-  if (isFirst) await clear(store, id, () => db, ['items'])
+  if (isNewlyAdopted) await deleteAccountRows(store, id, () => db, ['items'])
 }

@@ -1,46 +1,46 @@
-import { type Config, hashLanes } from '../config/config.ts'
+import { type Config, PASSWORD_HASH_CONCURRENCY } from '../config/config.ts'
 import type { Store } from '../open-store.ts'
 import type { DbSession } from '../store/db-session.ts'
-import type { AccountParts } from './deps.ts'
+import type { AccountDeps } from './deps.ts'
 import { findAccount } from './find-account.ts'
-import { loginRules } from './login/service.ts'
-import type { Limits, LoginThrottle } from './login/throttle.ts'
-import { openIdRules } from './openid/service.ts'
-import { takeTurns, takeTurnsPerKey } from './passwords/fair-queue.ts'
-import type { Passwords } from './passwords/hashing.ts'
-import { resetRules } from './passwords/reset.ts'
-import { ownAccountRules } from './settings.ts'
-import { signupRules } from './signup.ts'
+import { loginOperations } from './login/service.ts'
+import type { AuthLimits, LoginThrottle } from './login/throttle.ts'
+import { openIdOperations } from './openid/service.ts'
+import { createFairQueue, createPerKeyQueue } from './passwords/fair-queue.ts'
+import type { PasswordHasher } from './passwords/hashing.ts'
+import { resetOperations } from './passwords/reset.ts'
+import { settingsOperations } from './settings.ts'
+import { signupOperations } from './signup.ts'
 
-export type Accounts = ReturnType<typeof accountRules>
+export type AccountService = ReturnType<typeof createAccountService>
 
 /** All that is done with accounts. */
-export function accountRules(
+export function createAccountService(
   store: Store,
-  passwords: Passwords,
+  passwords: PasswordHasher,
   throttle: LoginThrottle,
-  config: Limits & Partial<Pick<Config, 'mail'>>
+  config: AuthLimits & Partial<Pick<Config, 'mail'>>
 ) {
   // A place more than there are lanes to hash in: one asks the database while another is being hashed.
-  const turn = takeTurns(hashLanes + 1)
-  const line = takeTurnsPerKey(1)
-  const parts: AccountParts = {
+  const hashQueue = createFairQueue(PASSWORD_HASH_CONCURRENCY + 1)
+  const perKeyQueue = createPerKeyQueue(1)
+  const deps: AccountDeps = {
     store,
     passwords,
     throttle,
     limits: config,
     hasMail: config.mail !== undefined,
-    turn,
-    guessInTurn: (kind, secret, guess) => line(secret, () => turn(kind, guess))
+    hashQueue,
+    queueAttempt: (kind, key, attempt) => perKeyQueue(key, () => hashQueue(kind, attempt))
   }
   return {
-    ...loginRules(parts),
-    ...signupRules(parts),
-    ...ownAccountRules(parts),
-    ...resetRules(parts),
-    ...openIdRules(parts),
+    ...loginOperations(deps),
+    ...signupOperations(deps),
+    ...settingsOperations(deps),
+    ...resetOperations(deps),
+    ...openIdOperations(deps),
 
     /** Whose e-mail this is; for the operator. */
-    find: (db: DbSession, email: string) => findAccount(store, db, email)
+    findByEmail: (db: DbSession, email: string) => findAccount(store, db, email)
   }
 }

@@ -1,62 +1,72 @@
-import { emailKey } from '../shared/normalize-email.ts'
+import { toLoginKey } from '../shared/normalize-email.ts'
 import type { DbSession } from '../store/db-session.ts'
-import { closeDoors } from './data/purge.ts'
-import type { AccountParts } from './deps.ts'
+import { revokeAccountAccess } from './data/purge.ts'
+import type { AccountDeps } from './deps.ts'
 import { findAccount } from './find-account.ts'
-import { passwordMark, type Visitor } from './login/device-token.ts'
-import { subjects, subjectsOf, type Throttled, throttled } from './login/throttle.ts'
-import { type Notice, noticesFor } from './notifications.ts'
+import { type ClientInfo, getPasswordFingerprint } from './login/device-token.ts'
+import {
+  getAccountThrottleSubjects,
+  type ThrottledResult,
+  throttleSubjects,
+  toThrottledResult
+} from './login/throttle.ts'
+import { buildNotifications, type MailNotification } from './notifications.ts'
 import { replacePassword } from './passwords/change-password.ts'
-import { hasPassword, type Identity } from './queries.ts'
+import { type AccountIdentity, hasPassword } from './queries.ts'
 import type { PasswordChangeInput } from './schema.ts'
-import { unlessTaken } from './signup.ts'
+import { claimEmailThrottled } from './signup.ts'
 
 /** What somebody who is logged in changes of the own account: each asks for the password again. */
-export function ownAccountRules(parts: AccountParts) {
-  const { store, passwords, throttle, guessInTurn } = parts
+export function settingsOperations(deps: AccountDeps) {
+  const { store, passwords, throttle, queueAttempt } = deps
   const { accounts, sessions } = store
 
   const setOwnPassword = async (
     db: DbSession,
     accountId: number,
-    next: string,
-    keepSession: string,
-    { language }: Visitor
+    newPassword: string,
+    keepSessionHash: string,
+    { language }: ClientInfo
   ) => {
-    const hash = await passwords.hash(next)
+    const hash = await passwords.hash(newPassword)
     const { email = '' } = (await accounts.findIdentity(db, accountId)) ?? {}
-    const notices = noticesFor(parts, { accountId, language }, [{ kind: 'password', address: email }])
-    const ended = await replacePassword(store, db, { accountId, hash, notices, keepSession })
-    return { mark: passwordMark(hash), ended }
+    const notifications = buildNotifications(deps, { accountId, language }, [{ kind: 'password', address: email }])
+    const ended = await replacePassword(store, db, { accountId, hash, notifications, keepSessionHash })
+    return { passwordFingerprint: getPasswordFingerprint(hash), ended }
   }
 
   /** Runs `then` if `current` is the password of the account whose session this is. */
-  const confirmed = <R>(
+  const withPasswordConfirmation = <R>(
     db: DbSession,
     accountId: number,
-    current: string,
-    then: () => Promise<R>
-  ): Promise<R | 'wrong' | Throttled> =>
-    guessInTurn('session', `session ${accountId}`, async () => {
-      const right = await throttle.guess(db, [subjects.session(accountId)], async () =>
-        passwords.verify(await accounts.findPassword(db, accountId), current)
+    currentPassword: string,
+    action: () => Promise<R>
+  ): Promise<R | 'wrong' | ThrottledResult> =>
+    queueAttempt('session', `session ${accountId}`, async () => {
+      const outcome = await throttle.attempt(db, [throttleSubjects.session(accountId)], async () =>
+        passwords.verify(await accounts.findPassword(db, accountId), currentPassword)
       )
-      if (typeof right === 'object') return throttled(right.waitMs)
-      return right ? then() : 'wrong'
+      if (typeof outcome === 'object') return toThrottledResult(outcome.waitMs)
+      return outcome ? action() : 'wrong'
     })
 
   /** `notices` is given when the e-mail is a new one, not only spelled differently. Undefined when it is taken. */
-  const setIdentity = (db: DbSession, id: number, { name, email }: Partial<Identity>, notices?: Notice[]) =>
-    db.repeatable(async (): Promise<true | undefined> => {
+  const setIdentity = (
+    db: DbSession,
+    id: number,
+    { name, email }: Partial<AccountIdentity>,
+    notifications?: MailNotification[]
+  ) =>
+    db.withRetry(async (): Promise<true | undefined> => {
       try {
         await db.transaction(async tx => {
           if (name !== undefined) await accounts.setName(tx, id, name)
           if (email === undefined) return
-          if (!notices) return accounts.setEmail(tx, id, email)
-          await accounts.moveTo(tx, id, email, emailKey(email))
+          if (!notifications) return accounts.setEmailSpelling(tx, id, email)
+          await accounts.changeEmail(tx, id, email, toLoginKey(email))
           // They went to a mailbox that is no longer the account's.
-          await store.resets.closeAll(tx, id, Date.now())
-          for (const notice of notices) await store.mails.add(tx, notice)
+          await store.resets.invalidateAll(tx, id, Date.now())
+          for (const notification of notifications) await store.mails.add(tx, notification)
         })
         return true
       } catch (error) {
@@ -67,33 +77,39 @@ export function ownAccountRules(parts: AccountParts) {
 
   return {
     /** Whether `current` is the password of the account whose session this is; for what outlives a session. */
-    confirm: (db: DbSession, accountId: number, current: string): Promise<'right' | 'wrong' | Throttled> =>
-      confirmed(db, accountId, current, async () => 'right' as const),
+    confirmPassword: (
+      db: DbSession,
+      accountId: number,
+      currentPassword: string
+    ): Promise<'right' | 'wrong' | ThrottledResult> =>
+      withPasswordConfirmation(db, accountId, currentPassword, async () => 'right' as const),
 
     /** Sets the password and ends the account's other sessions. */
     changePassword: (
       db: DbSession,
       accountId: number,
-      { current, next }: PasswordChangeInput,
-      keepSession: string,
-      visitor: Visitor
-    ): Promise<{ mark: string; ended: number } | 'wrong' | Throttled> =>
-      confirmed(db, accountId, current, () => setOwnPassword(db, accountId, next, keepSession, visitor)),
+      { current: currentPassword, next: newPassword }: PasswordChangeInput,
+      keepSessionHash: string,
+      client: ClientInfo
+    ): Promise<{ passwordFingerprint: string; ended: number } | 'wrong' | ThrottledResult> =>
+      withPasswordConfirmation(db, accountId, currentPassword, () =>
+        setOwnPassword(db, accountId, newPassword, keepSessionHash, client)
+      ),
 
     /**
      * The same for an account that has none yet: whoever calls knows that its owner has just signed in by OpenID Connect again.
      * Undefined where it has one.
      */
-    async choosePassword(
+    async setFirstPassword(
       db: DbSession,
       accountId: number,
-      next: string,
-      keepSession: string,
-      visitor: Visitor
-    ): Promise<{ mark: string; ended: number } | undefined> {
+      newPassword: string,
+      keepSessionHash: string,
+      client: ClientInfo
+    ): Promise<{ passwordFingerprint: string; ended: number } | undefined> {
       return hasPassword(await accounts.findPassword(db, accountId))
         ? undefined
-        : setOwnPassword(db, accountId, next, keepSession, visitor)
+        : setOwnPassword(db, accountId, newPassword, keepSessionHash, client)
     },
 
     /** Whether it can be asked for one: an account that was made by OpenID Connect has none at first. */
@@ -104,11 +120,11 @@ export function ownAccountRules(parts: AccountParts) {
     endOtherSessions: (
       db: DbSession,
       accountId: number,
-      current: string,
-      keepSession: string
-    ): Promise<{ ended: number } | 'wrong' | Throttled> =>
-      confirmed(db, accountId, current, async () => ({
-        ended: await db.repeatable(() => sessions.removeAll(db, accountId, keepSession))
+      currentPassword: string,
+      keepSessionHash: string
+    ): Promise<{ ended: number } | 'wrong' | ThrottledResult> =>
+      withPasswordConfirmation(db, accountId, currentPassword, async () => ({
+        ended: await db.withRetry(() => sessions.removeAll(db, accountId, keepSessionHash))
       })),
 
     /**
@@ -118,25 +134,27 @@ export function ownAccountRules(parts: AccountParts) {
     changeIdentity: (
       db: DbSession,
       accountId: number,
-      current: string,
-      { name, email }: Partial<Identity>,
-      { network, language }: Visitor
-    ): Promise<{ moved: boolean } | 'wrong' | 'taken' | Throttled | { tooManyEmails: Throttled }> =>
-      confirmed(db, accountId, current, async () => {
+      currentPassword: string,
+      { name, email }: Partial<AccountIdentity>,
+      { network, language }: ClientInfo
+    ): Promise<
+      { isEmailChanged: boolean } | 'wrong' | 'taken' | ThrottledResult | { tooManyEmails: ThrottledResult }
+    > =>
+      withPasswordConfirmation(db, accountId, currentPassword, async () => {
         const before = await accounts.findIdentity(db, accountId)
-        const moved = email !== undefined && emailKey(email) !== emailKey(before?.email ?? '')
-        if (!moved) return (await setIdentity(db, accountId, { name, email })) ? { moved } : 'taken'
-        const notices = noticesFor(parts, { accountId, language }, [
+        const isEmailChanged = email !== undefined && toLoginKey(email) !== toLoginKey(before?.email ?? '')
+        if (!isEmailChanged) return (await setIdentity(db, accountId, { name, email })) ? { isEmailChanged } : 'taken'
+        const notifications = buildNotifications(deps, { accountId, language }, [
           { kind: 'email', address: email },
           { kind: 'formerEmail', address: before?.email ?? '' }
         ])
-        const result = await unlessTaken(parts, db, network, async () => {
+        const result = await claimEmailThrottled(deps, db, network, async () => {
           const owner = await findAccount(store, db, email)
           if (owner !== undefined && owner.id !== accountId) return undefined
-          return setIdentity(db, accountId, { name, email }, notices)
+          return setIdentity(db, accountId, { name, email }, notifications)
         })
         if (typeof result === 'object') return { tooManyEmails: result }
-        return result === 'taken' ? result : { moved }
+        return result === 'taken' ? result : { isEmailChanged }
       }),
 
     /**
@@ -146,17 +164,17 @@ export function ownAccountRules(parts: AccountParts) {
     close: (
       db: DbSession,
       accountId: number,
-      current: string,
-      { proofs }: Visitor
-    ): Promise<'closed' | 'wrong' | Throttled> =>
-      confirmed(db, accountId, current, async () => {
+      currentPassword: string,
+      { deviceTokens }: ClientInfo
+    ): Promise<'closed' | 'wrong' | ThrottledResult> =>
+      withPasswordConfirmation(db, accountId, currentPassword, async () => {
         const { email = '' } = (await accounts.findIdentity(db, accountId)) ?? {}
-        const counted = subjectsOf({ id: accountId, email }, proofs)
-        await db.repeatable(() =>
+        const accountSubjects = getAccountThrottleSubjects({ id: accountId, email }, deviceTokens)
+        await db.withRetry(() =>
           db.transaction(async tx => {
-            await accounts.blank(tx, accountId)
-            await closeDoors(store, tx, accountId)
-            for (const { id } of counted) await store.loginFailures.forget(tx, id)
+            await accounts.close(tx, accountId)
+            await revokeAccountAccess(store, tx, accountId)
+            for (const { id } of accountSubjects) await store.loginFailures.removeAll(tx, id)
           })
         )
         return 'closed' as const

@@ -1,33 +1,33 @@
 import type { Store } from '../open-store.ts'
-import { failureName, rootError } from '../store/errors.ts'
+import { getErrorLabel, getRootCause } from '../store/errors.ts'
 import { NoConnection } from '../store/pool/errors.ts'
-import type { Peers } from './peers.ts'
-import type { Lifecycle } from './server-state.ts'
+import type { PeerRegistry } from './peers.ts'
+import type { ServerState } from './server-state.ts'
 
-const EVERY_MS = 1000
+const POLL_INTERVAL_MS = 1000
 /**
  * Without an answer it asks sooner at first, as a start takes under a second, and then less and less often: a database that
  * is short of time must not be kept from coming up by those who wait for it.
  */
-const FIRST_EVERY_MS = 100
-const GROWTH = 1.5
-const ANSWER_MS = 1000
+const INITIAL_RETRY_MS = 100
+const BACKOFF_FACTOR = 1.5
+const POLL_TIMEOUT_MS = 1000
 /** The deadline of a trial write. */
-const TRIAL_MS = 3000
+const WRITE_PROBE_TIMEOUT_MS = 3000
 
-const LOOK_EVERY_MS = 100
+const SILENCE_CHECK_INTERVAL_MS = 100
 /** The pool's watch hears from each node four times a second. */
-const SILENT_MS = 350
+const SILENCE_THRESHOLD_MS = 350
 /** The peers are asked after this much silence, when the database has been asked once more. */
-const ASK_PEERS_AFTER_MS = 500
-const ASK_PEERS_EVERY_MS = 500
+const PEER_CHECK_DELAY_MS = 500
+const PEER_CHECK_INTERVAL_MS = 500
 
-interface DatabaseChange {
+interface DatabaseStatusChange {
   reachable: boolean
   failure?: string
   reason?: string
   /** The server that has a database while this one has none. */
-  elsewhere?: string
+  peerWithDatabase?: string
   /** Why this release cannot serve on the schema that was found. */
   problem?: string
   /** It takes writes again. */
@@ -40,9 +40,9 @@ interface DatabaseChange {
  */
 export function startDatabaseMonitor(
   store: Store,
-  lifecycle: Lifecycle,
-  peers: Pick<Peers, 'findServed' | 'findWriter'>,
-  onChange: (change: DatabaseChange) => void
+  serverState: ServerState,
+  peers: Pick<PeerRegistry, 'findPeerWithDatabase' | 'findWritablePeer'>,
+  onChange: (change: DatabaseStatusChange) => void
 ): () => void {
   let stopped = false
   let timer: NodeJS.Timeout | undefined
@@ -50,32 +50,32 @@ export function startDatabaseMonitor(
   let problem: string | undefined
   /** Kinds of failures of this outage that are in the log. */
   const reported = new Set<string>()
-  let waitMs = FIRST_EVERY_MS
-  let isAsking = false
+  let retryMs = INITIAL_RETRY_MS
+  let isPolling = false
 
-  const ask = async () => {
+  const poll = async () => {
     clearTimeout(timer)
-    isAsking = true
+    isPolling = true
     try {
-      const schema = await store.schema(store.beginJob('database monitor', ANSWER_MS))
-      lifecycle.databaseAnswered(schema)
+      const schema = await store.readSchemaVersion(store.createJobSession('database monitor', POLL_TIMEOUT_MS))
+      serverState.recordDatabaseResponse(schema)
       if (reachable !== true) onChange({ reachable: true })
       if (schema.problem !== undefined && schema.problem !== problem) {
         onChange({ reachable: true, problem: schema.problem })
       }
       problem = schema.problem
       reachable = true
-      waitMs = FIRST_EVERY_MS
-      if (lifecycle.isStorageFull || lifecycle.isReadOnly) {
-        const wasReadOnly = lifecycle.isReadOnly
-        await tryStorage(store, lifecycle)
-        if (lifecycle.isReadOnly) lifecycle.peerWrites(await peers.findWriter())
+      retryMs = INITIAL_RETRY_MS
+      if (serverState.isStorageFull || serverState.isReadOnly) {
+        const wasReadOnly = serverState.isReadOnly
+        await runWriteProbe(store, serverState)
+        if (serverState.isReadOnly) serverState.setWritablePeer(await peers.findWritablePeer())
         else if (wasReadOnly) onChange({ reachable: true, isWritable: true })
       }
     } catch (error) {
-      const root = rootError(error)
-      const failure = failureName(root)
-      lifecycle.databaseFailed(failure)
+      const root = getRootCause(error)
+      const failure = getErrorLabel(root)
+      serverState.recordDatabaseFailure(failure)
       if (reachable !== false) reported.clear()
       // Each kind of failure is logged once: the first may be a timeout, and only a later one names the cause.
       const kind = root instanceof NoConnection ? `${failure} ${root.reason}` : failure
@@ -85,54 +85,54 @@ export function startDatabaseMonitor(
       reported.add(kind)
       reachable = false
     }
-    isAsking = false
+    isPolling = false
     if (stopped) return
-    timer = setTimeout(ask, reachable ? EVERY_MS : waitMs).unref()
-    waitMs = Math.min(EVERY_MS, GROWTH * waitMs)
+    timer = setTimeout(poll, reachable ? POLL_INTERVAL_MS : retryMs).unref()
+    retryMs = Math.min(POLL_INTERVAL_MS, BACKOFF_FACTOR * retryMs)
   }
-  ask()
+  poll()
 
-  let nextConsultationAt = 0
-  let isConsulting = false
-  const consult = async () => {
-    isConsulting = true
-    const server = await peers.findServed()
-    isConsulting = false
+  let nextPeerCheckAt = 0
+  let isCheckingPeers = false
+  const checkPeers = async () => {
+    isCheckingPeers = true
+    const server = await peers.findPeerWithDatabase()
+    isCheckingPeers = false
     // It may have answered meanwhile.
-    if (stopped || store.dialect.silentMs() <= SILENT_MS) return
-    const before = lifecycle.database
-    lifecycle.peersAnswered(server)
-    nextConsultationAt = performance.now() + ASK_PEERS_EVERY_MS
-    if (server !== undefined && before !== 'elsewhere') onChange({ reachable: false, elsewhere: server })
+    if (stopped || store.dialect.msSinceLastResponse() <= SILENCE_THRESHOLD_MS) return
+    const before = serverState.databaseReachability
+    serverState.recordPeerCheck(server)
+    nextPeerCheckAt = performance.now() + PEER_CHECK_INTERVAL_MS
+    if (server !== undefined && before !== 'peerOnly') onChange({ reachable: false, peerWithDatabase: server })
   }
-  const looking = setInterval(() => {
-    const silentMs = store.dialect.silentMs()
-    if (silentMs <= SILENT_MS) {
-      lifecycle.databaseHeard()
-      nextConsultationAt = 0
+  const silenceTimer = setInterval(() => {
+    const silentMs = store.dialect.msSinceLastResponse()
+    if (silentMs <= SILENCE_THRESHOLD_MS) {
+      serverState.markDatabaseReachable()
+      nextPeerCheckAt = 0
       return
     }
-    lifecycle.databaseSilent()
-    if (reachable && !isAsking) void ask()
-    const isTime = silentMs > ASK_PEERS_AFTER_MS && performance.now() >= nextConsultationAt
-    if (isTime && !isConsulting && lifecycle.peers > 0) void consult()
-  }, LOOK_EVERY_MS)
-  looking.unref()
+    serverState.markDatabaseUnresponsive()
+    if (reachable && !isPolling) void poll()
+    const isDue = silentMs > PEER_CHECK_DELAY_MS && performance.now() >= nextPeerCheckAt
+    if (isDue && !isCheckingPeers && serverState.peerCount > 0) void checkPeers()
+  }, SILENCE_CHECK_INTERVAL_MS)
+  silenceTimer.unref()
 
   return () => {
     stopped = true
     clearTimeout(timer)
-    clearInterval(looking)
+    clearInterval(silenceTimer)
   }
 }
 
 /** Tries a write. Until one succeeds, readiness keeps reporting the storage as full or read-only. */
-async function tryStorage(store: Store, lifecycle: Lifecycle): Promise<void> {
-  const found = store.tryStorage(store.beginJob('storage trial', TRIAL_MS))
-  await found.then(
+async function runWriteProbe(store: Store, serverState: ServerState): Promise<void> {
+  const probe = store.probeWrite(store.createJobSession('storage trial', WRITE_PROBE_TIMEOUT_MS))
+  await probe.then(
     () => {
-      lifecycle.storageHasRoom()
-      lifecycle.writable()
+      serverState.clearStorageFull()
+      serverState.markWritable()
     },
     () => {}
   )

@@ -6,7 +6,7 @@ import { servers } from '../store/tables.ts'
 export type ServerRow = typeof servers.$inferSelect
 
 /** `servers`: who serves on this database. */
-export const serverStore = {
+export const serverQueries = {
   /** Updates or inserts a server's row. @throws an error with verdict `duplicate` when an earlier try inserted it */
   async heartbeat(db: Db, row: ServerRow): Promise<void> {
     const { id, address, seenAt } = row
@@ -15,7 +15,7 @@ export const serverStore = {
   },
 
   /** Those seen since a moment, the latest first, at most 100. */
-  seenSince: async (db: Db, since: number): Promise<ServerRow[]> =>
+  findSeenSince: async (db: Db, since: number): Promise<ServerRow[]> =>
     db
       .select()
       .from(servers)

@@ -1,23 +1,23 @@
 import type { Store } from '../open-store.ts'
 
 /** Looking opens connections to all nodes. */
-const EVERY_MS = 5000
-const OLD_MS = 15_000
+const REFRESH_INTERVAL_MS = 5000
+const MAX_AGE_MS = 15_000
 
 /** Returns a function that names the nodes that slowed all writes a moment ago. A call refreshes them in the background. */
-export function watchSlowNodes({ dialect }: Store): () => string[] {
-  let found: string[] = []
-  let foundAt = Number.NEGATIVE_INFINITY
-  let isLooking = false
-  const look = async () => {
-    isLooking = true
-    found = await dialect.findSlowNodes().catch(() => [])
-    foundAt = performance.now()
-    isLooking = false
+export function createSlowNodeFinder({ dialect }: Store): () => string[] {
+  let slowNodes: string[] = []
+  let refreshedAt = Number.NEGATIVE_INFINITY
+  let isRefreshing = false
+  const refresh = async () => {
+    isRefreshing = true
+    slowNodes = await dialect.findSlowNodes().catch(() => [])
+    refreshedAt = performance.now()
+    isRefreshing = false
   }
   return () => {
-    const ageMs = performance.now() - foundAt
-    if (ageMs > EVERY_MS && !isLooking) void look()
-    return ageMs < OLD_MS ? found : []
+    const ageMs = performance.now() - refreshedAt
+    if (ageMs > REFRESH_INTERVAL_MS && !isRefreshing) void refresh()
+    return ageMs < MAX_AGE_MS ? slowNodes : []
   }
 }

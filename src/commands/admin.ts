@@ -1,23 +1,28 @@
 import { resolve } from 'node:path'
-import { loginThrottle } from '../accounts/login/throttle.ts'
-import { createPasswords } from '../accounts/passwords/hashing.ts'
+import { createLoginThrottle } from '../accounts/login/throttle.ts'
+import { createPasswordHasher } from '../accounts/passwords/hashing.ts'
 import { signupForm } from '../accounts/schema.ts'
-import { accountRules } from '../accounts/service.ts'
-import { isScope, MAX_DAYS, parseDays, scopes } from '../accounts/tokens/schema.ts'
-import { MAX_TOKENS, revokeAllTokens, tokenRules } from '../accounts/tokens/service.ts'
-import { readDatabaseConfig } from '../config/config.ts'
-import { liveMs } from '../config/heartbeat-intervals.ts'
-import { translator } from '../i18n/index.ts'
-import { liveFolders } from '../lists/pictures/folder-watch.ts'
+import { createAccountService } from '../accounts/service.ts'
+import {
+  isTokenScope,
+  MAX_TOKEN_LIFETIME_DAYS,
+  parseTokenLifetimeDays,
+  TOKEN_SCOPES
+} from '../accounts/tokens/schema.ts'
+import { createTokenService, MAX_TOKENS_PER_ACCOUNT, revokeAllTokens } from '../accounts/tokens/service.ts'
+import { readAdminCommandConfig } from '../config/config.ts'
+import { getHeartbeatTimeoutMs } from '../config/heartbeat-intervals.ts'
+import { getTranslatorForLanguage } from '../i18n/index.ts'
+import { findLivePictureFolders } from '../lists/pictures/folder-watch.ts'
 import { openStore, type Store } from '../open-store.ts'
-import { AppError, ConfigError, Refusal } from '../shared/errors.ts'
+import { AppError, CliError, ConfigError } from '../shared/errors.ts'
 import type { FieldErrors } from '../shared/form-schema.ts'
-import { release } from '../shared/release.ts'
-import { hasControl, isLonger, isVisible, MAX_TEXT } from '../shared/text.ts'
-import { advanceCounters } from '../store/after-restore.ts'
-import { driverCode, isMissing, rootError } from '../store/errors.ts'
-import { noEvents } from '../store/events.ts'
-import { inspect, migrate, migrateIfNew } from '../store/migrations/migrate.ts'
+import { RELEASE_VERSION } from '../shared/release.ts'
+import { hasControlCharacters, hasVisibleCharacters, isLongerThan, MAX_TEXT_LENGTH } from '../shared/text.ts'
+import { advanceCountersAfterRestore } from '../store/after-restore.ts'
+import { findDriverCode, getRootCause, isMissingSchemaObject } from '../store/errors.ts'
+import { NOOP_STORE_EVENTS } from '../store/events.ts'
+import { inspectSchema, migrate, migrateIfEmptySqlite } from '../store/migrations/migrate.ts'
 import { countStuckLists } from '../store/migrations/stuck-lists.ts'
 
 const print = (line: string) => process.stdout.write(`${line}\n`)
@@ -26,135 +31,143 @@ const warn = (line: string) => process.stderr.write(`${line}\n`)
 export const migrateSchema = ({ afterRestore = false }: { afterRestore?: boolean }) =>
   withStore(async store => {
     const report = await migrate(store.dialect, warn)
-    const { mended, applied, freed, heldBack, newer, version, adopted, renewed, keyless } = report
-    for (const note of mended) print(`mended: ${note}`)
+    const { repaired, applied, repairedLists, deferred, newer, version, adopted, rekeyed, idsWithoutKey } = report
+    for (const note of repaired) print(`mended: ${note}`)
     for (const name of applied) print(`applied ${name}`)
-    if (freed > 0) print(`freed ${freed} list(s) that refused every change`)
+    if (repairedLists > 0) print(`freed ${repairedLists} list(s) that refused every change`)
     if (adopted > 0) print(`adopted ${adopted} account(s)`)
-    if (renewed > 0) print(`renewed the login key of ${renewed} account(s)`)
-    if (keyless.length > 0) {
-      const shown = keyless.slice(0, 20).join(', ')
+    if (rekeyed > 0) print(`renewed the login key of ${rekeyed} account(s)`)
+    if (idsWithoutKey.length > 0) {
+      const sampleIds = idsWithoutKey.slice(0, 20).join(', ')
       print(
-        `cannot log in, as an older account has their e-mail or they have none: ${keyless.length} account(s), id_cliente ${shown}${keyless.length > 20 ? ', …' : ''}`
+        `cannot log in, as an older account has their e-mail or they have none: ${idsWithoutKey.length} account(s), id_cliente ${sampleIds}${idsWithoutKey.length > 20 ? ', …' : ''}`
       )
     }
-    for (const { name, serves, servers } of heldBack) {
+    for (const { name, serves, servers } of deferred) {
       print(
-        `held back ${name}, which serves releases from ${serves} on: ${servers.join(', ')} still serving; run carrinho migrate again when there is none (one that died counts for ${liveMs(store.dialect.engine) / 1000} s)`
+        `held back ${name}, which serves releases from ${serves} on: ${servers.join(', ')} still serving; run carrinho migrate again when there is none (one that died counts for ${getHeartbeatTimeoutMs(store.dialect.engine) / 1000} s)`
       )
     }
     if (newer.length > 0) {
       print(
-        `a newer release brought ${newer.join(', ')}, on which this one (${release}) can serve: the rest is left to it`
+        `a newer release brought ${newer.join(', ')}, on which this one (${RELEASE_VERSION}) can serve: the rest is left to it`
       )
     }
     if (afterRestore) {
-      const { gap, warnings } = await advanceCounters(store.dialect, warn)
+      const { gap, warnings } = await advanceCountersAfterRestore(store.dialect, warn)
       for (const warning of warnings) warn(warning)
       print(`advanced ids and versions by ${gap}`)
     }
     print(`the schema is at version ${version}`)
   })
 
-const DUMPS = { mysql: 'mariadb-dump --single-transaction', postgres: 'pg_dump --format=custom' }
+const DUMP_COMMANDS = { mysql: 'mariadb-dump --single-transaction', postgres: 'pg_dump --format=custom' }
 
 /** Does not migrate first: a backup made before an upgrade has to keep the old schema. */
 export async function backUpDatabase(target: string): Promise<void> {
-  const { database } = readDatabaseConfig()
+  const { database } = readAdminCommandConfig()
   if (database.engine !== 'sqlite') {
-    throw new Refusal(
-      `backup is for the embedded database, and DB_HOST names a server: use ${DUMPS[database.engine]} (see docs/operating.md)`,
+    throw new CliError(
+      `backup is for the embedded database, and DB_HOST names a server: use ${DUMP_COMMANDS[database.engine]} (see docs/operating.md)`,
       2
     )
   }
-  const { backUp } = await import('../store/drivers/sqlite-file.ts')
+  const { backUpSqliteDatabase } = await import('../store/drivers/sqlite-file.ts')
   const path = resolve(target)
-  const { bytes, accounts, items } = backUp(database.file, path)
+  const { bytes, accounts, items } = backUpSqliteDatabase(database.file, path)
   print(`wrote ${path}: ${bytes} bytes, ${accounts} account(s), ${items} item(s)`)
 }
 
-export const addUser = (email: string, name: string, password: string) =>
-  onSchema(async store => {
-    const value = checked({ name, email, password })
-    const created = await rulesOf(store).create(store.begin(), value)
-    if (!created) throw new Refusal(`there is an account with the e-mail ${value.email} already`)
+export const createUserAccount = (email: string, name: string, password: string) =>
+  withCompatibleSchema(async store => {
+    const value = validateAccountFields({ name, email, password })
+    const created = await buildAccountService(store).create(store.createSession(), value)
+    if (!created) throw new CliError(`there is an account with the e-mail ${value.email} already`)
     print(`created account ${created.account.id}`)
   })
 
-export const setPassword = (email: string, password: string) =>
-  onSchema(async store => {
-    const value = checked({ name: 'unchanged', email, password })
-    const result = await rulesOf(store).setPassword(store.begin(), email, value.password)
-    if (result === 'unknown') throw new Refusal(`there is no account with the e-mail ${value.email}`)
-    if (result !== 'set') throw mistakes({ password: result })
+export const setUserPassword = (email: string, password: string) =>
+  withCompatibleSchema(async store => {
+    const value = validateAccountFields({ name: 'unchanged', email, password })
+    const result = await buildAccountService(store).setPassword(store.createSession(), email, value.password)
+    if (result === 'unknown') throw new CliError(`there is no account with the e-mail ${value.email}`)
+    if (result !== 'set') throw toCliError({ password: result })
     print('the password is set, and the sessions of that account have ended')
     const { id } = await getAccount(store, email)
-    const { length } = await tokenRules(store).list(store.begin(), id)
+    const { length } = await createTokenService(store).list(store.createSession(), id)
     if (length > 0) warn(`${length} API token(s) of that account are still valid (carrinho token revoke EMAIL)`)
   })
 
 /** Prints nothing but the link on standard output, for scripts. */
-export const makeResetLink = (email: string) =>
-  onSchema(async store => {
-    const token = await rulesOf(store).makeReset(store.begin(), email)
-    if (token === undefined) throw new Refusal(`there is no account with the e-mail ${email}`)
-    const { publicUrl } = readDatabaseConfig()
+export const printResetLink = (email: string) =>
+  withCompatibleSchema(async store => {
+    const token = await buildAccountService(store).createResetToken(store.createSession(), email)
+    if (token === undefined) throw new CliError(`there is no account with the e-mail ${email}`)
+    const { publicUrl } = readAdminCommandConfig()
     if (publicUrl === undefined) warn('PUBLIC_URL is not set: put the address of the site before this')
     print(`${publicUrl ?? ''}/recuperar/${token}`)
   })
 
 /** Prints nothing but the token, for scripts. */
-export const addToken = (email: string, { scope, name, days }: { scope: string; name: string; days: string }) =>
-  onSchema(async store => {
-    const term = parseDays(days)
-    const wrong = [
-      ...(isScope(scope) ? [] : [`--scope: expects ${scopes.join(' or ')}`]),
-      ...(term === undefined ? [`--days: expects a whole number from 0 (without end) to ${MAX_DAYS}`] : []),
-      ...(isVisible(name) && !hasControl(name) && !isLonger(name, MAX_TEXT)
+export const createApiToken = (email: string, { scope, name, days }: { scope: string; name: string; days: string }) =>
+  withCompatibleSchema(async store => {
+    const validDays = parseTokenLifetimeDays(days)
+    const problems = [
+      ...(isTokenScope(scope) ? [] : [`--scope: expects ${TOKEN_SCOPES.join(' or ')}`]),
+      ...(validDays === undefined
+        ? [`--days: expects a whole number from 0 (without end) to ${MAX_TOKEN_LIFETIME_DAYS}`]
+        : []),
+      ...(hasVisibleCharacters(name) && !hasControlCharacters(name) && !isLongerThan(name, MAX_TEXT_LENGTH)
         ? []
-        : [`--name: expects 1 to ${MAX_TEXT} characters`])
+        : [`--name: expects 1 to ${MAX_TEXT_LENGTH} characters`])
     ]
-    if (wrong.length > 0 || !isScope(scope) || term === undefined) throw new Refusal(wrong.join('\n'), 2)
+    if (problems.length > 0 || !isTokenScope(scope) || validDays === undefined)
+      throw new CliError(problems.join('\n'), 2)
     const account = await getAccount(store, email)
-    const made = await tokenRules(store).make(store.begin(), account.id, { name: name.trim(), scope, days: term })
-    if (typeof made === 'string') throw new Refusal(`that account has ${MAX_TOKENS} tokens: revoke some on its page`)
-    print(made.token)
+    const created = await createTokenService(store).create(store.createSession(), account.id, {
+      name: name.trim(),
+      scope,
+      days: validDays
+    })
+    if (typeof created === 'string')
+      throw new CliError(`that account has ${MAX_TOKENS_PER_ACCOUNT} tokens: revoke some on its page`)
+    print(created.token)
   })
 
-export const revokeTokens = (email: string): Promise<void> =>
-  onSchema(async store => {
+export const revokeApiTokens = (email: string): Promise<void> =>
+  withCompatibleSchema(async store => {
     const { id } = await getAccount(store, email)
-    const db = store.begin()
-    print(`revoked ${await db.repeatable(() => revokeAllTokens(store, db, id))} token(s)`)
+    const db = store.createSession()
+    print(`revoked ${await db.withRetry(() => revokeAllTokens(store, db, id))} token(s)`)
   })
 
 export const showStatus = () =>
   withStore(async store => {
-    await migrateIfNew(store.dialect)
-    const info = await store.dialect.nodeInfo(3000)
+    await migrateIfEmptySqlite(store.dialect)
+    const info = await store.dialect.fetchNodeInfo(3000)
     print(`engine: ${store.dialect.engine} ${info.version}`)
     print(`node: ${info.node}`)
     print(`role: ${info.role}`)
     print(`cluster size: ${info.clusterSize}`)
     // A database user who may not see replication waits still gets the rest of the status.
-    const slow = await store.dialect.findSlowNodes().catch(() => [])
-    if (slow.length > 0) print(`all writes wait for a slow node: ${slow.join(', ')} (see docs/operating.md)`)
-    const { obstacles } = await inspect(store.dialect)
-    if (obstacles.length > 0) throw new Refusal(obstacles.join('\n'))
-    const { found, known, problem, uncontracted } = await store.schema(store.begin())
-    print(`schema version: ${found} (this release, ${release}, knows ${known})`)
+    const slowNodes = await store.dialect.findSlowNodes().catch(() => [])
+    if (slowNodes.length > 0) print(`all writes wait for a slow node: ${slowNodes.join(', ')} (see docs/operating.md)`)
+    const { blockers } = await inspectSchema(store.dialect)
+    if (blockers.length > 0) throw new CliError(blockers.join('\n'))
+    const { found, known, problem, pendingContracts } = await store.readSchemaVersion(store.createSession())
+    print(`schema version: ${found} (this release, ${RELEASE_VERSION}, knows ${known})`)
     const now = Date.now()
     for (const server of await findServers(store, now)) {
       const seconds = Math.max(0, Math.round((now - server.seenAt) / 1000))
       const address = server.address || 'an address not known yet'
       print(`server: ${server.name}, release ${server.release}, at ${address}, seen ${seconds} s ago`)
     }
-    for (const line of await folderLines(store)) print(line)
-    if (problem !== undefined) throw new Refusal(problem)
-    for (const name of uncontracted) print(`to be taken away by carrinho migrate, after older servers: ${name}`)
-    const stuck = await store.dialect.migrator.inspect(countStuckLists)
-    if (stuck > 0) print(`lists that refuse every change: ${stuck} (carrinho migrate)`)
-    const { accounts, plaintext, withoutKey } = await store.accounts.count(store.begin())
+    for (const line of await describePictureFolders(store)) print(line)
+    if (problem !== undefined) throw new CliError(problem)
+    for (const name of pendingContracts) print(`to be taken away by carrinho migrate, after older servers: ${name}`)
+    const stuckListCount = await store.dialect.migrator.withConnection(countStuckLists)
+    if (stuckListCount > 0) print(`lists that refuse every change: ${stuckListCount} (carrinho migrate)`)
+    const { accounts, plaintext, withoutKey } = await store.accounts.count(store.createSession())
     print(`accounts: ${accounts}`)
     if (plaintext > 0) {
       print(`accounts with a plaintext password, which cannot log in: ${plaintext} (carrinho user passwd EMAIL)`)
@@ -168,19 +181,21 @@ export const showStatus = () =>
 
 /** The servers with a recent heartbeat, sorted by name; none where the schema has no such table yet. */
 const findServers = async (store: Store, now: number) => {
-  const servers = await store.servers.seenSince(store.begin(), now - liveMs(store.dialect.engine)).catch(error => {
-    if (isMissing('table', error)) return []
-    throw error
-  })
+  const servers = await store.servers
+    .findSeenSince(store.createSession(), now - getHeartbeatTimeoutMs(store.dialect.engine))
+    .catch(error => {
+      if (isMissingSchemaObject('table', error)) return []
+      throw error
+    })
   return servers.toSorted((a, b) => a.name.localeCompare(b.name))
 }
 
 /** Where pictures are kept: which servers have a folder for them, and which of them not the same one. */
-async function folderLines(store: Store): Promise<string[]> {
-  const { files, database } = readDatabaseConfig()
+async function describePictureFolders(store: Store): Promise<string[]> {
+  const { files, database } = readAdminCommandConfig()
   if (database.engine === 'sqlite') return [`pictures: in ${files?.path}`]
-  const folders = await liveFolders(store, store.begin()).catch(error => {
-    if (isMissing('table', error)) return []
+  const folders = await findLivePictureFolders(store, store.createSession()).catch(error => {
+    if (isMissingSchemaObject('table', error)) return []
     throw error
   })
   if (folders.length === 0) return ['pictures: no server keeps any (FILES_DIR)']
@@ -192,48 +207,49 @@ async function folderLines(store: Store): Promise<string[]> {
 }
 
 /** For commands that need the tables of this release, and leave it to `migrate` and `serve` to bring them up to date. */
-const onSchema = (work: (store: Store) => Promise<void>) =>
+const withCompatibleSchema = (work: (store: Store) => Promise<void>) =>
   withStore(async store => {
-    await migrateIfNew(store.dialect)
-    const { problem } = await store.schema(store.begin())
-    if (problem !== undefined) throw new Refusal(problem)
+    await migrateIfEmptySqlite(store.dialect)
+    const { problem } = await store.readSchemaVersion(store.createSession())
+    if (problem !== undefined) throw new CliError(problem)
     await work(store)
   })
 
 async function withStore(work: (store: Store) => Promise<void>): Promise<void> {
-  const config = readDatabaseConfig()
-  const store = await openStore(config, noEvents)
+  const config = readAdminCommandConfig()
+  const store = await openStore(config, NOOP_STORE_EVENTS)
   try {
     await work(store)
   } catch (error) {
-    if (error instanceof Refusal || error instanceof ConfigError) throw error
-    const cause = rootError(error)
+    if (error instanceof CliError || error instanceof ConfigError) throw error
+    const cause = getRootCause(error)
     const reason = cause instanceof Error ? cause.message : String(cause)
-    const place =
+    const location =
       config.database.engine === 'sqlite' ? config.database.file : `${config.database.host}:${config.database.port}`
-    if (error instanceof AppError || driverCode(cause) !== undefined) throw new Refusal(`${place}: ${reason}`)
-    throw new Refusal(reason)
+    if (error instanceof AppError || findDriverCode(cause) !== undefined) throw new CliError(`${location}: ${reason}`)
+    throw new CliError(reason)
   } finally {
     await store.dialect.close(0)
   }
 }
 
-const rulesOf = (store: Store) => accountRules(store, createPasswords(), loginThrottle(store), readDatabaseConfig())
+const buildAccountService = (store: Store) =>
+  createAccountService(store, createPasswordHasher(), createLoginThrottle(store), readAdminCommandConfig())
 
 async function getAccount(store: Store, email: string): Promise<{ id: number }> {
-  const account = await rulesOf(store).find(store.begin(), email)
-  if (!account) throw new Refusal(`there is no account with the e-mail ${email}`)
+  const account = await buildAccountService(store).findByEmail(store.createSession(), email)
+  if (!account) throw new CliError(`there is no account with the e-mail ${email}`)
   return account
 }
 
-function checked(form: { name: string; email: string; password: string }) {
+function validateAccountFields(form: { name: string; email: string; password: string }) {
   const result = signupForm.check(form)
   if (result.ok) return result.value
-  throw mistakes(result.errors)
+  throw toCliError(result.errors)
 }
 
-function mistakes(errors: FieldErrors): Refusal {
-  const t = translator('en')
+function toCliError(errors: FieldErrors): CliError {
+  const t = getTranslatorForLanguage('en')
   const lines = Object.entries(errors).map(([field, error]) => (error ? `${field}: ${t(error.key, error.params)}` : ''))
-  return new Refusal(lines.join('\n'), 2)
+  return new CliError(lines.join('\n'), 2)
 }

@@ -1,27 +1,29 @@
 import { get } from 'node:http'
 import { json } from 'node:stream/consumers'
-import { Refusal } from '../shared/errors.ts'
+import { CliError } from '../shared/errors.ts'
 
-const ANSWER_MS = 3000
+const TIMEOUT_MS = 3000
 
 /** Prints what the server says of itself. @throws Refusal when it does not answer, or not with 200 */
 export async function checkHealth(url: string): Promise<void> {
-  const answer = await ask(url).catch(error => {
-    throw new Refusal(`no answer from ${url}: ${error.code ?? error.message}`)
+  const response = await fetchHealth(url).catch(error => {
+    throw new CliError(`no answer from ${url}: ${error.code ?? error.message}`)
   })
-  const { status, reasons } = answer.body
+  const { status, reasons } = response.body
   process.stdout.write(`${[status, ...reasons].join(': ')}\n`)
-  if (answer.status !== 200) throw new Refusal('')
+  if (response.status !== 200) throw new CliError('')
 }
 
-function ask(url: string): Promise<{ status: number | undefined; body: { status: string; reasons: string[] } }> {
+function fetchHealth(
+  url: string
+): Promise<{ status: number | undefined; body: { status: string; reasons: string[] } }> {
   return new Promise((resolve, reject) => {
-    const request = get(url, { agent: false, timeout: ANSWER_MS }, response => {
+    const request = get(url, { agent: false, timeout: TIMEOUT_MS }, response => {
       json(response).then(body => {
         resolve({ status: response.statusCode, body: body as { status: string; reasons: string[] } })
       }, reject)
     })
-    request.on('timeout', () => request.destroy(new Error(`silent for ${ANSWER_MS} ms`)))
+    request.on('timeout', () => request.destroy(new Error(`silent for ${TIMEOUT_MS} ms`)))
     request.on('error', reject)
   })
 }

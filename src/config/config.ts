@@ -1,11 +1,11 @@
 import { availableParallelism, hostname } from 'node:os'
 import { isAbsolute, join, resolve } from 'node:path'
 import { ConfigError } from '../shared/errors.ts'
-import { type Database, readDatabase } from './database-url.ts'
-import { type Env, EnvReader, isAddress, isHost, quote, quoteUrl } from './env-reader.ts'
-import { type Mail, readMail } from './mail.ts'
-import { type OpenId, readOpenId } from './openid.ts'
-import { MIN_SECRET, readSecrets } from './session-secret.ts'
+import { type DatabaseConfig, readDatabaseConfig } from './database-url.ts'
+import { EnvReader, type EnvVariables, isIpAddress, isValidHost, quoteUrlSafely, quoteValue } from './env-reader.ts'
+import { type MailConfig, readMailConfig } from './mail.ts'
+import { type OpenIdConfig, readOpenIdConfig } from './openid.ts'
+import { MIN_SECRET_LENGTH, readSessionSecrets } from './session-secret.ts'
 
 /** Every wait for the database, in milliseconds. */
 export interface DatabaseLimits {
@@ -31,7 +31,7 @@ interface ClientLimits {
 export interface Config {
   host: string
   port: number
-  database: Database
+  database: DatabaseConfig
   limits: DatabaseLimits
   clientLimits: ClientLimits
   /** False only to measure what stale reads would cost: a list may then lack what was just added on another node. */
@@ -50,9 +50,9 @@ export interface Config {
   /** Where people reach the site, as in https://lista.example: for links that leave it. */
   publicUrl: string | undefined
   /** Undefined: people sign in with a password only. */
-  openId: OpenId | undefined
+  openId: OpenIdConfig | undefined
   /** How mail is sent; undefined: the site goes without. */
-  mail: Mail | undefined
+  mail: MailConfig | undefined
   trustProxy: string[]
   /** Whether to send Strict-Transport-Security over TLS, and whether it covers subdomains. */
   hsts: 'on' | 'off' | 'subdomains'
@@ -78,7 +78,7 @@ export interface Config {
 }
 
 /** How many passwords are hashed at a time: all processors but the one that answers requests. */
-export const hashLanes = Math.max(1, availableParallelism() - 1)
+export const PASSWORD_HASH_CONCURRENCY = Math.max(1, availableParallelism() - 1)
 
 const LOG_LEVELS = ['fatal', 'error', 'warn', 'info', 'debug', 'trace', 'silent']
 const DAY_MS = 86_400_000
@@ -87,10 +87,10 @@ const DAY_MS = 86_400_000
  * The configuration that `env` describes. Creates nothing.
  * @throws ConfigError with one line per mistake; no line holds a secret
  */
-export function readConfig(env: Env = process.env): Config {
+export function readConfig(env: EnvVariables = process.env): Config {
   const reader = new EnvReader(env)
   const dataDir = resolve(reader.path('DATA_DIR') ?? './data')
-  const database = readDatabase(reader, dataDir)
+  const database = readDatabaseConfig(reader, dataDir)
   const publicUrl = readPublicUrl(reader)
   const apiLimit = reader.integer('API_LIMIT', 600, 1, 1_000_000)
   const config: Config = {
@@ -112,14 +112,14 @@ export function readConfig(env: Env = process.env): Config {
     causalReads: reader.oneOf('CAUSAL_READS', 'on', ['on', 'off']) === 'on',
     dataDir,
     files: readFilesDir(reader, database, dataDir),
-    sessionSecrets: readSecrets(reader, database),
+    sessionSecrets: readSessionSecrets(reader, database),
     sessionMaxAgeMs: reader.integer('SESSION_MAX_AGE_MS', 60 * DAY_MS, 1000, 400 * DAY_MS),
     sessionIdleMs: reader.integer('SESSION_IDLE_MS', 14 * DAY_MS, 1000, 400 * DAY_MS),
     serverName: readServerName(reader),
     serverRoute: readServerRoute(reader),
     publicUrl,
-    openId: readOpenId(reader, publicUrl),
-    mail: readMail(reader, publicUrl),
+    openId: readOpenIdConfig(reader, publicUrl),
+    mail: readMailConfig(reader, publicUrl),
     trustProxy: readTrustProxy(reader),
     hsts: reader.oneOf('HSTS', 'on', ['on', 'off', 'subdomains']),
     signup: reader.oneOf('SIGNUP', 'open', ['open', 'closed']),
@@ -135,48 +135,50 @@ export function readConfig(env: Env = process.env): Config {
     logLevel: reader.oneOf('LOG_LEVEL', 'info', LOG_LEVELS),
     metricsToken: readMetricsToken(reader)
   }
-  if (reader.mistakes.length > 0) throw new ConfigError(reader.mistakes)
+  if (reader.problems.length > 0) throw new ConfigError(reader.problems)
   return config
 }
 
 /** As `readConfig`, for commands that serve nothing and so need no SESSION_SECRET. */
-export function readDatabaseConfig(env: Env = process.env): Config {
-  return readConfig({ ...env, SESSION_SECRET: env.SESSION_SECRET || 'x'.repeat(MIN_SECRET) })
+export function readAdminCommandConfig(env: EnvVariables = process.env): Config {
+  return readConfig({ ...env, SESSION_SECRET: env.SESSION_SECRET || 'x'.repeat(MIN_SECRET_LENGTH) })
 }
 
 /** Where `carrinho healthcheck` asks; not `HOST` when that means every address. */
-export function readLocalAddress(env: Env = process.env): string {
+export function readLocalServerUrl(env: EnvVariables = process.env): string {
   const reader = new EnvReader(env)
   const port = reader.integer('PORT', 5000, 0, 65_535)
   const host = readHost(reader)
-  if (reader.mistakes.length > 0) throw new ConfigError(reader.mistakes)
+  if (reader.problems.length > 0) throw new ConfigError(reader.problems)
   const local = host === '0.0.0.0' ? '127.0.0.1' : host === '::' ? '::1' : host
   return `http://${local.includes(':') ? `[${local}]` : local}:${port}`
 }
 
 function readHost(reader: EnvReader): string {
   const host = reader.text('HOST') ?? '0.0.0.0'
-  if (!isHost(host)) reader.fail(`HOST: got ${quote(host)}, expects an address or a host name to listen on`)
+  if (!isValidHost(host)) reader.fail(`HOST: got ${quoteValue(host)}, expects an address or a host name to listen on`)
   return host
 }
 
 function readPublicUrl(reader: EnvReader): string | undefined {
-  const given = reader.text('PUBLIC_URL')
-  if (given === undefined) return undefined
-  const url = URL.canParse(given) ? new URL(given) : undefined
-  const isSite =
+  const value = reader.text('PUBLIC_URL')
+  if (value === undefined) return undefined
+  const url = URL.canParse(value) ? new URL(value) : undefined
+  const isOrigin =
     url !== undefined &&
     /^https?:$/.test(url.protocol) &&
     url.pathname === '/' &&
     !url.search &&
     !url.hash &&
     !url.username
-  if (isSite) return url.origin
-  reader.fail(`PUBLIC_URL: got ${quoteUrl(given)}, expects where people reach the site, as in https://lista.example`)
+  if (isOrigin) return url.origin
+  reader.fail(
+    `PUBLIC_URL: got ${quoteUrlSafely(value)}, expects where people reach the site, as in https://lista.example`
+  )
   return undefined
 }
 
-function readFilesDir(reader: EnvReader, { engine }: Database, dataDir: string): Config['files'] {
+function readFilesDir(reader: EnvReader, { engine }: DatabaseConfig, dataDir: string): Config['files'] {
   const limitMs = reader.integer('FILES_MS', 1500, 100, 60_000)
   const path = reader.path('FILES_DIR')
   if (path === undefined) {
@@ -184,7 +186,7 @@ function readFilesDir(reader: EnvReader, { engine }: Database, dataDir: string):
   }
   // A relative path would depend on where each server was started.
   if (engine !== 'sqlite' && !isAbsolute(path)) {
-    reader.fail(`FILES_DIR: got ${quote(path)}, expects an absolute path, of a folder that all web servers share`)
+    reader.fail(`FILES_DIR: got ${quoteValue(path)}, expects an absolute path, of a folder that all web servers share`)
   }
   return { path: resolve(path), isOwn: false, limitMs }
 }
@@ -192,7 +194,7 @@ function readFilesDir(reader: EnvReader, { engine }: Database, dataDir: string):
 function readServerName(reader: EnvReader): string {
   const name = reader.text('SERVER_NAME') ?? hostname()
   if (!/^[\w.-]{1,64}$/.test(name)) {
-    reader.fail(`SERVER_NAME: got ${quote(name)}, expects 1 to 64 letters, digits, dots, dashes or underscores`)
+    reader.fail(`SERVER_NAME: got ${quoteValue(name)}, expects 1 to 64 letters, digits, dots, dashes or underscores`)
   }
   return name
 }
@@ -200,7 +202,7 @@ function readServerName(reader: EnvReader): string {
 function readServerRoute(reader: EnvReader): string | undefined {
   const route = reader.text('SERVER_ROUTE')
   if (route !== undefined && !/^[\w-]{1,64}$/.test(route)) {
-    reader.fail(`SERVER_ROUTE: got ${quote(route)}, expects 1 to 64 letters, digits, dashes or underscores`)
+    reader.fail(`SERVER_ROUTE: got ${quoteValue(route)}, expects 1 to 64 letters, digits, dashes or underscores`)
   }
   return route
 }
@@ -208,31 +210,31 @@ function readServerRoute(reader: EnvReader): string | undefined {
 function readMetricsToken(reader: EnvReader): string | undefined {
   const token = reader.text('METRICS_TOKEN')
   // As RFC 6750 writes bearer tokens.
-  if (token !== undefined && !(token.length >= MIN_SECRET && /^[\w.~+/-]+=*$/.test(token))) {
+  if (token !== undefined && !(token.length >= MIN_SECRET_LENGTH && /^[\w.~+/-]+=*$/.test(token))) {
     reader.fail(
-      `METRICS_TOKEN: got one of ${token.length} characters, expects at least ${MIN_SECRET}, of letters, digits and -._~+/=`
+      `METRICS_TOKEN: got one of ${token.length} characters, expects at least ${MIN_SECRET_LENGTH}, of letters, digits and -._~+/=`
     )
   }
   return token
 }
 
 function readTrustProxy(reader: EnvReader): string[] {
-  const list = (reader.text('TRUST_PROXY') ?? '').split(/[\s,]+/).filter(Boolean)
-  for (const item of list) {
-    const [address, prefix, ...rest] = item.split('/')
-    const named = ['loopback', 'linklocal', 'uniquelocal'].includes(item)
-    const valid =
+  const entries = (reader.text('TRUST_PROXY') ?? '').split(/[\s,]+/).filter(Boolean)
+  for (const entry of entries) {
+    const [address, prefix, ...rest] = entry.split('/')
+    const isNamedRange = ['loopback', 'linklocal', 'uniquelocal'].includes(entry)
+    const isWellFormed =
       address !== undefined &&
-      isAddress(address) &&
+      isIpAddress(address) &&
       (prefix === undefined || /^\d{1,3}$/.test(prefix)) &&
       rest.length === 0
     const bits = address?.includes(':') ? 128 : 32
     const length = Number(prefix ?? bits)
-    if (!named && !(valid && length >= 1 && length <= bits)) {
+    if (!isNamedRange && !(isWellFormed && length >= 1 && length <= bits)) {
       reader.fail(
-        `TRUST_PROXY: got ${quote(item)}, expects addresses or networks of balancers, as in 172.30.1.183 or 172.30.1.0/24`
+        `TRUST_PROXY: got ${quoteValue(entry)}, expects addresses or networks of balancers, as in 172.30.1.183 or 172.30.1.0/24`
       )
     }
   }
-  return list
+  return entries
 }

@@ -10,7 +10,7 @@ interface TlsFiles {
   keyFile: string | undefined
 }
 
-export interface Tls extends TlsFiles {
+export interface DatabaseTlsConfig extends TlsFiles {
   /** The connection goes on in plain text where the server has no TLS. */
   isOptional: boolean
   /** False: encrypted, but any certificate will do. */
@@ -20,7 +20,7 @@ export interface Tls extends TlsFiles {
 }
 
 /** The modes of libpq, or of MySQL in its words, for either engine. */
-const MODES = new Map<string, 'disable' | 'prefer' | 'require' | 'verify-ca' | 'verify-full'>([
+const SSL_MODES = new Map<string, 'disable' | 'prefer' | 'require' | 'verify-ca' | 'verify-full'>([
   ['disable', 'disable'],
   ['disabled', 'disable'],
   ['false', 'disable'],
@@ -37,27 +37,27 @@ const MODES = new Map<string, 'disable' | 'prefer' | 'require' | 'verify-ca' | '
   ['1', 'verify-full']
 ])
 
-const withHyphens = (text: string) => text.toLowerCase().replaceAll('_', '-')
+const toKebabCase = (text: string) => text.toLowerCase().replaceAll('_', '-')
 
 /** What a URL's parameters ask for; undefined for plain text. Mistakes are told to the reader, without a value. */
-export function readTls(reader: EnvReader, params: URLSearchParams): Tls | undefined {
-  let mode: ReturnType<typeof MODES.get>
+export function readDatabaseTls(reader: EnvReader, params: URLSearchParams): DatabaseTlsConfig | undefined {
+  let mode: ReturnType<typeof SSL_MODES.get>
   const files: TlsFiles = { caFile: undefined, certFile: undefined, keyFile: undefined }
   let position = 0
   for (const [name, value] of params) {
     position++
-    const plain = withHyphens(name)
-    if (['ssl', 'tls', 'ssl-mode', 'sslmode'].includes(plain)) {
-      mode = MODES.get(withHyphens(value))
+    const normalizedName = toKebabCase(name)
+    if (['ssl', 'tls', 'ssl-mode', 'sslmode'].includes(normalizedName)) {
+      mode = SSL_MODES.get(toKebabCase(value))
       if (mode === undefined) {
         reader.fail(
-          `DB_HOST: its ${plain} is not known, expects disable, prefer, require, verify-ca or verify-full (or MySQL's DISABLED, PREFERRED, REQUIRED, VERIFY_CA, VERIFY_IDENTITY)`
+          `DB_HOST: its ${normalizedName} is not known, expects disable, prefer, require, verify-ca or verify-full (or MySQL's DISABLED, PREFERRED, REQUIRED, VERIFY_CA, VERIFY_IDENTITY)`
         )
       }
-    } else if (['ssl-ca', 'sslrootcert'].includes(plain)) files.caFile = value
-    else if (['ssl-cert', 'sslcert'].includes(plain)) files.certFile = value
-    else if (['ssl-key', 'sslkey'].includes(plain)) files.keyFile = value
-    else if (plain === 'charset') {
+    } else if (['ssl-ca', 'sslrootcert'].includes(normalizedName)) files.caFile = value
+    else if (['ssl-cert', 'sslcert'].includes(normalizedName)) files.certFile = value
+    else if (['ssl-key', 'sslkey'].includes(normalizedName)) files.keyFile = value
+    else if (normalizedName === 'charset') {
       if (value.toLowerCase() !== 'utf8mb4') reader.fail('DB_HOST: has another charset, expects utf8mb4 or nothing')
     } else {
       reader.fail(
@@ -66,7 +66,7 @@ export function readTls(reader: EnvReader, params: URLSearchParams): Tls | undef
     }
   }
   mode ??= files.caFile ? 'verify-full' : 'disable'
-  checkFiles(reader, files, mode !== 'disable')
+  checkTlsFiles(reader, files, mode !== 'disable')
   if (mode === 'disable') return undefined
   return {
     isOptional: mode === 'prefer',
@@ -77,15 +77,15 @@ export function readTls(reader: EnvReader, params: URLSearchParams): Tls | undef
   }
 }
 
-function checkFiles(reader: EnvReader, files: TlsFiles, areUsed: boolean): void {
+function checkTlsFiles(reader: EnvReader, files: TlsFiles, areUsed: boolean): void {
   let isReadable = true
-  for (const [what, file] of Object.entries({ ca: files.caFile, cert: files.certFile, key: files.keyFile })) {
+  for (const [kind, file] of Object.entries({ ca: files.caFile, cert: files.certFile, key: files.keyFile })) {
     if (file === undefined) continue
     try {
       readFileSync(file)
     } catch (error) {
       isReadable = false
-      reader.fail(`DB_HOST: its ssl-${what} file cannot be read (${(error as NodeJS.ErrnoException).code})`)
+      reader.fail(`DB_HOST: its ssl-${kind} file cannot be read (${(error as NodeJS.ErrnoException).code})`)
     }
   }
   if (!isReadable || !areUsed) return

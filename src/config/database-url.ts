@@ -1,23 +1,23 @@
 import { join } from 'node:path'
-import { readTls, type Tls } from './database-tls.ts'
-import { type EnvReader, isHost, quote } from './env-reader.ts'
+import { type DatabaseTlsConfig, readDatabaseTls } from './database-tls.ts'
+import { type EnvReader, isValidHost, quoteValue } from './env-reader.ts'
 
-export interface ServerDatabase {
+export interface ServerDatabaseConfig {
   engine: 'mysql' | 'postgres'
   host: string
   port: number
   user: string
   password: string
   name: string
-  tls: Tls | undefined
+  tls: DatabaseTlsConfig | undefined
 }
 
-export interface EmbeddedDatabase {
+export interface EmbeddedDatabaseConfig {
   engine: 'sqlite'
   file: string
 }
 
-export type Database = ServerDatabase | EmbeddedDatabase
+export type DatabaseConfig = ServerDatabaseConfig | EmbeddedDatabaseConfig
 
 const ENGINES = new Map<string, 'mysql' | 'postgres'>([
   ['mysql', 'mysql'],
@@ -26,18 +26,19 @@ const ENGINES = new Map<string, 'mysql' | 'postgres'>([
   ['postgresql', 'postgres']
 ])
 const DEFAULT_PORTS = { mysql: 3306, postgres: 5432 }
-const SHAPE = 'mysql://user:password@host:3306/database or postgres://…, or a host name with DB_USER, DB_PW, DB_NAME'
+const EXPECTED_FORMAT =
+  'mysql://user:password@host:3306/database or postgres://…, or a host name with DB_USER, DB_PW, DB_NAME'
 
 /** The database that `DB_HOST` names, the embedded one when it names none. Mistakes are told to the reader. */
-export function readDatabase(reader: EnvReader, dataDir: string): Database {
+export function readDatabaseConfig(reader: EnvReader, dataDir: string): DatabaseConfig {
   const raw = reader.text('DB_HOST')
   if (raw === undefined) return { engine: 'sqlite', file: join(dataDir, 'carrinho.db') }
   return raw.includes('://') ? readDatabaseUrl(reader, raw) : readBareHost(reader, raw)
 }
 
 /** No message repeats what stands after the scheme: where the value is malformed, any part of it may be the password's. */
-function readDatabaseUrl(reader: EnvReader, raw: string): ServerDatabase {
-  const nowhere: ServerDatabase = {
+function readDatabaseUrl(reader: EnvReader, raw: string): ServerDatabaseConfig {
+  const placeholder: ServerDatabaseConfig = {
     engine: 'mysql',
     host: '',
     port: 0,
@@ -50,61 +51,64 @@ function readDatabaseUrl(reader: EnvReader, raw: string): ServerDatabase {
   const scheme = match?.[1]?.toLowerCase() ?? ''
   const engine = ENGINES.get(scheme)
   if (!match || engine === undefined) {
-    const got = match ? `got the scheme ${quote(scheme)}` : 'begins with no scheme'
+    const got = match ? `got the scheme ${quoteValue(scheme)}` : 'begins with no scheme'
     reader.fail(`DB_HOST: ${got}, expects mysql, mariadb, postgres or postgresql, each also with a +driver`)
-    return nowhere
+    return placeholder
   }
   // URL treats these characters specially, and would silently cut or change a password that has them.
   const rest = (match[2] ?? '').replace(/[#\\\t\r\n]/g, encodeURIComponent)
   const [, authority = '', path = '', query = ''] = /^([^/?]*)(?:\/([^?]*))?(?:\?(.*))?$/s.exec(rest) ?? []
   if (`${path}${query}`.includes('@')) {
     reader.fail('DB_HOST: has a / or ? before an @, expects special characters as %XX (/ is %2F, ? is %3F, @ is %40)')
-    return nowhere
+    return placeholder
   }
   let url: URL
   try {
     // URL validates the host only for schemes that it knows, such as http.
     url = new URL(`http://${authority}`)
   } catch {
-    reader.fail(`DB_HOST: is not a valid ${scheme} URL, expects ${SHAPE} (special characters in a password as %XX)`)
-    return nowhere
+    reader.fail(
+      `DB_HOST: is not a valid ${scheme} URL, expects ${EXPECTED_FORMAT} (special characters in a password as %XX)`
+    )
+    return placeholder
   }
-  const decoded = (part: string, what: string): string => {
+  const decodePart = (part: string, label: string): string => {
     try {
       return decodeURIComponent(part)
     } catch {
-      reader.fail(`DB_HOST: its ${what} holds a % that is not an escape, expects special characters as %XX`)
+      reader.fail(`DB_HOST: its ${label} holds a % that is not an escape, expects special characters as %XX`)
       return ''
     }
   }
   const host = url.hostname.replace(/^\[|\]$/g, '')
-  const user = decoded(url.username, 'user')
-  const password = decoded(url.password, 'password')
-  const name = decoded(path, 'database name') || (reader.text('DB_NAME') ?? 'carrinho')
+  const user = decodePart(url.username, 'user')
+  const password = decodePart(url.password, 'password')
+  const name = decodePart(path, 'database name') || (reader.text('DB_NAME') ?? 'carrinho')
   // URL drops port 80, the default of http.
   const defaultPort = authority.endsWith(':80') ? 80 : DEFAULT_PORTS[engine]
   const port = url.port === '' ? defaultPort : Number(url.port)
-  if (host === '') reader.fail(`DB_HOST: names no host, expects ${SHAPE}`)
-  if (user === '') reader.fail(`DB_HOST: names no user, expects ${SHAPE}`)
+  if (host === '') reader.fail(`DB_HOST: names no host, expects ${EXPECTED_FORMAT}`)
+  if (user === '') reader.fail(`DB_HOST: names no user, expects ${EXPECTED_FORMAT}`)
   if (port === 0) reader.fail('DB_HOST: got port 0, expects 1 to 65535')
   if (name.includes('/')) reader.fail('DB_HOST: has a slash in its database name, expects one name without')
-  return { engine, host, port, user, password, name, tls: readTls(reader, new URLSearchParams(query)) }
+  return { engine, host, port, user, password, name, tls: readDatabaseTls(reader, new URLSearchParams(query)) }
 }
 
-function readBareHost(reader: EnvReader, host: string): ServerDatabase {
+function readBareHost(reader: EnvReader, host: string): ServerDatabaseConfig {
   const engine =
     ENGINES.get(reader.oneOf('DB_ENGINE', 'mysql', ['mysql', 'mariadb', 'postgres', 'postgresql'])) ?? 'mysql'
-  const bare = host.replace(/^\[|\]$/g, '')
+  const hostname = host.replace(/^\[|\]$/g, '')
   const user = reader.text('DB_USER') ?? ''
   const password = reader.password('DB_PW')
   // Kubernetes sets it by itself where a service is called db: tcp://10.96.0.10:3306.
   const [, servicePort] = /^tcp:\/\/.+:(\d+)$/.exec(reader.text('DB_PORT') ?? '') ?? []
-  if (!isHost(bare)) reader.fail(`DB_HOST: is neither a URL nor a host name or address, expects ${SHAPE}`)
+  if (!isValidHost(hostname))
+    reader.fail(`DB_HOST: is neither a URL nor a host name or address, expects ${EXPECTED_FORMAT}`)
   if (user === '') reader.fail('DB_USER: missing, expects the database user, as DB_HOST is a bare host')
   if (password === undefined) reader.fail('DB_PW: missing, expects the database password, as DB_HOST is a bare host')
   return {
     engine,
-    host: bare,
+    host: hostname,
     port: servicePort ? Number(servicePort) : reader.integer('DB_PORT', DEFAULT_PORTS[engine], 1, 65_535),
     user,
     password: password ?? '',

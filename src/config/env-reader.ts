@@ -1,24 +1,24 @@
 import { existsSync } from 'node:fs'
 import { isIP } from 'node:net'
 
-export type Env = Record<string, string | undefined>
+export type EnvVariables = Record<string, string | undefined>
 
 /** Collects mistakes, so that all of them are told at once. */
 export class EnvReader {
-  readonly mistakes: string[] = []
-  readonly env: Env
+  readonly problems: string[] = []
+  readonly env: EnvVariables
 
-  constructor(env: Env) {
+  constructor(env: EnvVariables) {
     this.env = env
   }
 
   /** @param line begins with the variable's name and a colon */
-  fail(line: string): void {
-    const [name = ''] = line.split(':')
-    this.mistakes.push(
+  fail(message: string): void {
+    const [name = ''] = message.split(':')
+    this.problems.push(
       /^\s*(["']).*\1\s*$/s.test(this.env[name] ?? '')
         ? `${name}: is in quotes, which systemd takes off and docker's --env-file does not, expects it without`
-        : line
+        : message
     )
   }
 
@@ -36,7 +36,7 @@ export class EnvReader {
   path(name: string): string | undefined {
     const value = this.text(name)
     if (value !== undefined && /^["'~]/.test(value) && !existsSync(value)) {
-      this.fail(`${name}: got ${quote(value)}, expects a path without ~, which only shells know`)
+      this.fail(`${name}: got ${quoteValue(value)}, expects a path without ~, which only shells know`)
     }
     return value
   }
@@ -45,24 +45,25 @@ export class EnvReader {
     const value = this.text(name)
     if (value === undefined) return fallback
     if (/^\d{1,15}$/.test(value) && Number(value) >= min && Number(value) <= max) return Number(value)
-    this.fail(`${name}: got ${quote(value)}, expects a whole number from ${min} to ${max}`)
+    this.fail(`${name}: got ${quoteValue(value)}, expects a whole number from ${min} to ${max}`)
     return fallback
   }
 
   oneOf<T extends string>(name: string, fallback: T, allowed: readonly T[]): T {
     const value = this.text(name)
     if (value === undefined) return fallback
-    const found = allowed.find(item => item === value.toLowerCase())
+    const found = allowed.find(option => option === value.toLowerCase())
     if (found) return found
-    this.fail(`${name}: got ${quote(value)}, expects ${allowed.join(', ')}`)
+    this.fail(`${name}: got ${quoteValue(value)}, expects ${allowed.join(', ')}`)
     return fallback
   }
 }
 
-export const quote = (value: string) => JSON.stringify(value.length > 80 ? `${value.slice(0, 80)}…` : value)
+export const quoteValue = (value: string) => JSON.stringify(value.length > 80 ? `${value.slice(0, 80)}…` : value)
 
 /** As `quote`, but hides a URL that may hold a password. */
-export const quoteUrl = (value: string) => (value.includes('@') ? 'one with a user name' : quote(value))
+export const quoteUrlSafely = (value: string) => (value.includes('@') ? 'one with a user name' : quoteValue(value))
 
-export const isAddress = (text: string) => isIP(text) !== 0
-export const isHost = (text: string) => isAddress(text) || /^[a-z0-9_]([a-z0-9._-]{0,251}[a-z0-9_])?$/i.test(text)
+export const isIpAddress = (text: string) => isIP(text) !== 0
+export const isValidHost = (text: string) =>
+  isIpAddress(text) || /^[a-z0-9_]([a-z0-9._-]{0,251}[a-z0-9_])?$/i.test(text)

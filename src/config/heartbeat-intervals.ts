@@ -1,17 +1,18 @@
-const EVERY_MS = 3000
+const HEARTBEAT_INTERVAL_MS = 3000
 /** Rarer on the embedded database, so that an idle computer's disk can sleep. */
-const EMBEDDED_EVERY_MS = 60_000
+const EMBEDDED_HEARTBEAT_INTERVAL_MS = 60_000
 /** Missing so many heartbeats, a server is not counted on any more. */
-const MISSED = 5
+const MAX_MISSED_HEARTBEATS = 5
 
 /** How often a web server notes in the database that it serves. */
-export const heartbeatMs = (engine: string): number => (engine === 'sqlite' ? EMBEDDED_EVERY_MS : EVERY_MS)
+export const getHeartbeatIntervalMs = (engine: string): number =>
+  engine === 'sqlite' ? EMBEDDED_HEARTBEAT_INTERVAL_MS : HEARTBEAT_INTERVAL_MS
 
 /** How long after its last heartbeat a server still counts as serving. */
-export const liveMs = (engine: string): number => MISSED * heartbeatMs(engine)
+export const getHeartbeatTimeoutMs = (engine: string): number => MAX_MISSED_HEARTBEATS * getHeartbeatIntervalMs(engine)
 
 /**
  * How long after its last heartbeat a server is still asked whether it reaches the database. Longer than `liveMs`: a server that was
  * cut off could write no heartbeat, and may be the first to have the database back.
  */
-export const ASKED_MS = 10 * 60_000
+export const PEER_EXPIRY_MS = 10 * 60_000

@@ -1,7 +1,7 @@
-import { hasControl } from '../shared/text.ts'
-import { type EnvReader, quote } from './env-reader.ts'
+import { hasControlCharacters } from '../shared/text.ts'
+import { type EnvReader, quoteValue } from './env-reader.ts'
 
-export interface Mail {
+export interface MailConfig {
   server: {
     host: string
     port: number
@@ -11,44 +11,45 @@ export interface Mail {
   }
   from: { name: string; address: string }
   /** Where people reach the site: mails have links. */
-  site: string
+  siteUrl: string
 }
 
-const SERVER = 'smtps://user:password@mail.example or smtp://mail.example:25'
-const FROM = 'as in carrinho <lista@example.org>'
+const SMTP_URL_EXAMPLE = 'smtps://user:password@mail.example or smtp://mail.example:25'
+const MAIL_FROM_EXAMPLE = 'as in carrinho <lista@example.org>'
 
 /** How mail is sent; undefined: the site goes without. Mistakes are told to the reader. */
-export function readMail(reader: EnvReader, site: string | undefined): Mail | undefined {
+export function readMailConfig(reader: EnvReader, siteUrl: string | undefined): MailConfig | undefined {
   const url = reader.text('SMTP_URL')
   const sender = reader.text('MAIL_FROM')
   if (url === undefined && sender === undefined) return undefined
-  if (url === undefined) reader.fail(`SMTP_URL: missing, expects ${SERVER}, as MAIL_FROM is set`)
-  if (sender === undefined) reader.fail(`MAIL_FROM: missing, expects whom mails are from, ${FROM}, as SMTP_URL is set`)
+  if (url === undefined) reader.fail(`SMTP_URL: missing, expects ${SMTP_URL_EXAMPLE}, as MAIL_FROM is set`)
+  if (sender === undefined)
+    reader.fail(`MAIL_FROM: missing, expects whom mails are from, ${MAIL_FROM_EXAMPLE}, as SMTP_URL is set`)
   if (reader.text('PUBLIC_URL') === undefined) {
     reader.fail(
       'PUBLIC_URL: missing, expects where people reach the site, as in https://lista.example: mails have links'
     )
   }
-  const server = url === undefined ? undefined : readServer(reader, url)
+  const server = url === undefined ? undefined : readSmtpUrl(reader, url)
   const from = sender === undefined ? undefined : readSender(reader, sender)
-  return server && from && site !== undefined ? { server, from, site } : undefined
+  return server && from && siteUrl !== undefined ? { server, from, siteUrl } : undefined
 }
 
 /** No message repeats what stands after the scheme: any part of it may be the password's. */
-function readServer(reader: EnvReader, raw: string): Mail['server'] | undefined {
-  const fail = (what: string) => {
-    reader.fail(`SMTP_URL: ${what}`)
+function readSmtpUrl(reader: EnvReader, raw: string): MailConfig['server'] | undefined {
+  const fail = (problem: string) => {
+    reader.fail(`SMTP_URL: ${problem}`)
     return undefined
   }
   const [, scheme = '', rest = ''] = /^(smtps?):\/\/(.*?)\/?$/is.exec(raw) ?? []
-  if (scheme === '') return fail(`begins with neither smtp:// nor smtps://, expects ${SERVER}`)
+  if (scheme === '') return fail(`begins with neither smtp:// nor smtps://, expects ${SMTP_URL_EXAMPLE}`)
   // URL would silently cut a password at one of these characters.
   if (/[/?#\\\s]/.test(rest)) {
     return fail('has a /, ?, #, \\ or space after its scheme, expects special characters as %XX (/ is %2F, # is %23)')
   }
   // URL validates the host only for schemes that it knows, such as http.
   if (!URL.canParse(`http://${rest}`)) {
-    return fail(`is not a valid URL, expects ${SERVER} (special characters in a password as %XX)`)
+    return fail(`is not a valid URL, expects ${SMTP_URL_EXAMPLE} (special characters in a password as %XX)`)
   }
   const url = new URL(`http://${rest}`)
   let user: string
@@ -59,7 +60,8 @@ function readServer(reader: EnvReader, raw: string): Mail['server'] | undefined 
   } catch {
     return fail('its user or password holds a % that is not an escape, expects special characters as %XX')
   }
-  if ((user === '') !== (pass === '')) return fail(`has a user without a password, or the other way, expects ${SERVER}`)
+  if ((user === '') !== (pass === ''))
+    return fail(`has a user without a password, or the other way, expects ${SMTP_URL_EXAMPLE}`)
   const secure = scheme.toLowerCase() === 'smtps'
   // URL drops port 80, the default of http.
   const port = url.port === '' && !rest.endsWith(':80') ? (secure ? 465 : 587) : Number(url.port || 80)
@@ -68,11 +70,11 @@ function readServer(reader: EnvReader, raw: string): Mail['server'] | undefined 
   return { host, port, secure, login: user === '' ? undefined : { user, pass } }
 }
 
-function readSender(reader: EnvReader, raw: string): Mail['from'] | undefined {
+function readSender(reader: EnvReader, raw: string): MailConfig['from'] | undefined {
   const [, name = '', address = raw] = /^(.*?)\s*<([^<>]*)>$/s.exec(raw) ?? []
-  if (!hasControl(raw) && /^[^\s@<>,;:"]+@[^\s@<>,;:"]+$/.test(address)) {
+  if (!hasControlCharacters(raw) && /^[^\s@<>,;:"]+@[^\s@<>,;:"]+$/.test(address)) {
     return { name: name.replace(/^"(.*)"$/, '$1'), address }
   }
-  reader.fail(`MAIL_FROM: got ${quote(raw)}, expects an address, ${FROM}`)
+  reader.fail(`MAIL_FROM: got ${quoteValue(raw)}, expects an address, ${MAIL_FROM_EXAMPLE}`)
   return undefined
 }

@@ -1,7 +1,7 @@
-import { type EnvReader, quote, quoteUrl } from './env-reader.ts'
+import { type EnvReader, quoteUrlSafely, quoteValue } from './env-reader.ts'
 
 /** The OpenID Connect provider that people may sign in with. */
-export interface OpenId {
+export interface OpenIdConfig {
   /** The provider's URL, from which its configuration is discovered. */
   issuer: string
   clientId: string
@@ -12,20 +12,22 @@ export interface OpenId {
   siteUrl: string
 }
 
-const MAX_NAME = 40
+const MAX_PROVIDER_NAME_LENGTH = 40
 
 /** Undefined where none is set up. @param siteUrl PUBLIC_URL; undefined where it is missing, or wrong and told already */
-export function readOpenId(reader: EnvReader, siteUrl: string | undefined): OpenId | undefined {
+export function readOpenIdConfig(reader: EnvReader, siteUrl: string | undefined): OpenIdConfig | undefined {
   const name = reader.text('OIDC_NAME')
-  if (name !== undefined && (name.length > MAX_NAME || /\p{C}/u.test(name))) {
-    reader.fail(`OIDC_NAME: got ${quote(name)}, expects what people call the provider, up to ${MAX_NAME} characters`)
+  if (name !== undefined && (name.length > MAX_PROVIDER_NAME_LENGTH || /\p{C}/u.test(name))) {
+    reader.fail(
+      `OIDC_NAME: got ${quoteValue(name)}, expects what people call the provider, up to ${MAX_PROVIDER_NAME_LENGTH} characters`
+    )
   }
   const issuer = reader.text('OIDC_ISSUER')
   const clientId = reader.text('OIDC_CLIENT_ID')
   const clientSecret = reader.text('OIDC_CLIENT_SECRET')
-  const given = { OIDC_ISSUER: issuer, OIDC_CLIENT_ID: clientId, OIDC_CLIENT_SECRET: clientSecret }
-  const names = Object.keys(given)
-  const missing = names.filter(name => given[name as keyof typeof given] === undefined)
+  const values = { OIDC_ISSUER: issuer, OIDC_CLIENT_ID: clientId, OIDC_CLIENT_SECRET: clientSecret }
+  const names = Object.keys(values)
+  const missing = names.filter(name => values[name as keyof typeof values] === undefined)
   if (missing.length === names.length) return undefined
   for (const name of missing) reader.fail(`${name}: missing, expects all of ${names.join(', ')}, or none`)
   if (reader.text('PUBLIC_URL') === undefined) {
@@ -38,14 +40,14 @@ export function readOpenId(reader: EnvReader, siteUrl: string | undefined): Open
   return { issuer, clientId, clientSecret, name: name ?? url.hostname, siteUrl }
 }
 
-const isThisMachine = (host: string) => /^(localhost|127(\.\d+){3}|\[::1\])$/.test(host)
+const isLoopbackHost = (host: string) => /^(localhost|127(\.\d+){3}|\[::1\])$/.test(host)
 
 function readIssuer(reader: EnvReader, issuer: string): URL | undefined {
   const url = URL.canParse(issuer) ? new URL(issuer) : undefined
-  const isSafe = url?.protocol === 'https:' || (url?.protocol === 'http:' && isThisMachine(url.hostname))
+  const isSafe = url?.protocol === 'https:' || (url?.protocol === 'http:' && isLoopbackHost(url.hostname))
   if (url && isSafe && !url.username && !url.search && !url.hash) return url
   reader.fail(
-    `OIDC_ISSUER: got ${quoteUrl(issuer)}, expects the provider's address, as in https://id.example/realms/familia`
+    `OIDC_ISSUER: got ${quoteUrlSafely(issuer)}, expects the provider's address, as in https://id.example/realms/familia`
   )
   return undefined
 }

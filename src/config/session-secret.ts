@@ -2,13 +2,13 @@ import { randomBytes } from 'node:crypto'
 import { linkSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { ConfigError } from '../shared/errors.ts'
-import type { Database } from './database-url.ts'
+import type { DatabaseConfig } from './database-url.ts'
 import type { EnvReader } from './env-reader.ts'
 
-export const MIN_SECRET = 16
+export const MIN_SECRET_LENGTH = 16
 
 /** The first signs, all verify; none for an embedded database that is to make its own. */
-export function readSecrets(reader: EnvReader, database: Database): string[] {
+export function readSessionSecrets(reader: EnvReader, database: DatabaseConfig): string[] {
   const raw = reader.text('SESSION_SECRET')
   if (raw === undefined) {
     if (database.engine !== 'sqlite') {
@@ -19,9 +19,9 @@ export function readSecrets(reader: EnvReader, database: Database): string[] {
     return []
   }
   const secrets = raw.split(',').map(secret => secret.trim())
-  if (secrets.some(secret => secret.length < MIN_SECRET)) {
+  if (secrets.some(secret => secret.length < MIN_SECRET_LENGTH)) {
     reader.fail(
-      `SESSION_SECRET: one of its ${secrets.length} comma-separated secrets is too short, expects at least ${MIN_SECRET} characters each`
+      `SESSION_SECRET: one of its ${secrets.length} comma-separated secrets is too short, expects at least ${MIN_SECRET_LENGTH} characters each`
     )
   }
   return secrets
@@ -31,14 +31,14 @@ export function readSecrets(reader: EnvReader, database: Database): string[] {
  * The secret of an embedded installation, made at its first start. Two servers that start on one folder at the same
  * moment get the same one: whoever links the file first wins.
  */
-export function embeddedSecret(dataDir: string): string {
+export function loadOrCreateSessionSecret(dataDir: string): string {
   mkdirSync(dataDir, { recursive: true, mode: 0o700 })
   const file = join(dataDir, 'session-secret')
   const read = () => {
     const secret = readFileSync(file, 'utf8').trim()
-    if (secret.length < MIN_SECRET)
+    if (secret.length < MIN_SECRET_LENGTH)
       throw new ConfigError([
-        `DATA_DIR: its file session-secret is damaged, expects one line of ${MIN_SECRET} characters or more`
+        `DATA_DIR: its file session-secret is damaged, expects one line of ${MIN_SECRET_LENGTH} characters or more`
       ])
     return secret
   }
@@ -47,15 +47,15 @@ export function embeddedSecret(dataDir: string): string {
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error
   }
-  const draft = `${file}.${randomBytes(6).toString('hex')}`
-  writeFileSync(draft, `${randomBytes(32).toString('base64url')}\n`, { mode: 0o600, flush: true })
+  const tempFile = `${file}.${randomBytes(6).toString('hex')}`
+  writeFileSync(tempFile, `${randomBytes(32).toString('base64url')}\n`, { mode: 0o600, flush: true })
   try {
-    linkSync(draft, file)
+    linkSync(tempFile, file)
   } catch (error) {
     const code = (error as NodeJS.ErrnoException).code
     // Some file systems have no hard links; there the last of two simultaneous first starts wins.
-    if (code !== 'EEXIST') renameSync(draft, file)
+    if (code !== 'EEXIST') renameSync(tempFile, file)
   }
-  rmSync(draft, { force: true })
+  rmSync(tempFile, { force: true })
   return read()
 }

@@ -1,17 +1,17 @@
-import { FilesError, type FilesProblem } from './errors.ts'
-import type { Answer, Ask, JobName, NotTaken, Scaled } from './jobs.ts'
-import { createWorkers, type Workers } from './worker-pool.ts'
+import { FileStoreError, type FileStoreProblem } from './errors.ts'
+import type { FileJobName, JobInput, JobResult, PictureRejection, ScaledPicture } from './jobs.ts'
+import { createFileWorkerPool, type FileWorkerPool } from './worker-pool.ts'
 
 /** Writing and listing may take this many times as long as reading a file. */
-const LONG = 3
-const SCALE_MS = 30_000
+const SLOW_JOB_TIMEOUT_FACTOR = 3
+const SCALE_TIMEOUT_MS = 30_000
 /** While the folder is away, one job tries it this often. All others fail at once. */
-const TRY_AGAIN_MS = 2000
-const IDLE_MS = 30_000
+const OUTAGE_RETRY_INTERVAL_MS = 2000
+const WORKER_IDLE_MS = 30_000
 
-const NO_ROOM = new Set(['ENOSPC', 'EDQUOT', 'EFBIG'])
+const DISK_FULL_CODES = new Set(['ENOSPC', 'EDQUOT', 'EFBIG'])
 
-interface FilesFolder {
+interface FileStoreFolder {
   path: string
   /** It is this program's own, and made where it is not there. */
   isOwn: boolean
@@ -19,70 +19,70 @@ interface FilesFolder {
   limitMs: number
 }
 
-interface FilesEvents {
+interface FileStoreEvents {
   /** The folder went away, or is back. */
-  changed(problem: FilesProblem | undefined, code: string | undefined): void
+  onStatusChange(problem: FileStoreProblem | undefined, code: string | undefined): void
   /** A file is not what was put there. */
-  damaged(hash: string): void
+  onCorruptFile(hash: string): void
 }
 
-export type Files = ReturnType<typeof openFiles>
+export type FileStore = ReturnType<typeof openFileStore>
 
-type FolderAsk<J extends JobName> = Omit<Ask<J>, 'folder'>
+type FolderJobInput<J extends FileJobName> = Omit<JobInput<J>, 'folder'>
 
 /** Files in a folder that may be on another machine: whatever happens to it, an answer comes by its deadline. */
-export function openFiles(folder: FilesFolder | undefined, { changed, damaged }: FilesEvents) {
+export function openFileStore(folder: FileStoreFolder | undefined, { onStatusChange, onCorruptFile }: FileStoreEvents) {
   // Two kinds, so that nobody waits to see a picture until another one is scaled down.
-  const scalers: Workers = createWorkers({ count: 1, idleMs: IDLE_MS })
-  const keepers: Workers = createWorkers({ count: 2, idleMs: IDLE_MS })
-  let away: { code: string | undefined; tryAt: number; isTried: boolean } | undefined
-  let isForeign = false
-  const readMs = folder?.limitMs ?? 0
-  const longMs = LONG * readMs
+  const scalePool: FileWorkerPool = createFileWorkerPool({ count: 1, idleMs: WORKER_IDLE_MS })
+  const ioPool: FileWorkerPool = createFileWorkerPool({ count: 2, idleMs: WORKER_IDLE_MS })
+  let outage: { code: string | undefined; retryAt: number; isProbing: boolean } | undefined
+  let isUnshared = false
+  const readTimeoutMs = folder?.limitMs ?? 0
+  const slowJobTimeoutMs = SLOW_JOB_TIMEOUT_FACTOR * readTimeoutMs
 
-  const wentAway = (code: string | undefined) => {
-    if (!away) changed('away', code)
-    away = { code, tryAt: performance.now() + TRY_AGAIN_MS, isTried: false }
+  const markUnavailable = (code: string | undefined) => {
+    if (!outage) onStatusChange('away', code)
+    outage = { code, retryAt: performance.now() + OUTAGE_RETRY_INTERVAL_MS, isProbing: false }
   }
 
-  const isBack = () => {
-    if (away) changed(undefined, undefined)
-    away = undefined
+  const markAvailable = () => {
+    if (outage) onStatusChange(undefined, undefined)
+    outage = undefined
   }
 
-  const inFolder = async <J extends Exclude<JobName, 'scale'>>(
+  const runFolderJob = async <J extends Exclude<FileJobName, 'scale'>>(
     job: J,
-    ask: FolderAsk<J>,
-    limitMs: number
-  ): Promise<Answer<J>> => {
-    if (!folder) throw new FilesError('off')
-    if (isForeign && job !== 'mark') throw new FilesError('foreign')
-    if (away) {
-      if (away.isTried || performance.now() < away.tryAt) throw new FilesError('away', away.code)
-      away.isTried = true
+    input: FolderJobInput<J>,
+    timeoutMs: number
+  ): Promise<JobResult<J>> => {
+    if (!folder) throw new FileStoreError('off')
+    if (isUnshared && job !== 'writeMarker') throw new FileStoreError('foreign')
+    if (outage) {
+      if (outage.isProbing || performance.now() < outage.retryAt) throw new FileStoreError('away', outage.code)
+      outage.isProbing = true
     }
     try {
-      const answer = await keepers.ask(job, { folder: folder.path, ...ask } as Ask<J>, limitMs)
-      isBack()
-      return answer
+      const result = await ioPool.run(job, { folder: folder.path, ...input } as JobInput<J>, timeoutMs)
+      markAvailable()
+      return result
     } catch (error) {
       const { code } = error as NodeJS.ErrnoException
-      if (error instanceof FilesError) {
-        if (error.problem === 'away') wentAway(error.code)
-        else if (away) away.isTried = false
+      if (error instanceof FileStoreError) {
+        if (error.problem === 'away') markUnavailable(error.code)
+        else if (outage) outage.isProbing = false
         throw error
       }
       // One file's trouble, not the folder's.
       if (code === 'EDAMAGED') {
-        isBack()
+        markAvailable()
         throw error
       }
-      if (code !== undefined && NO_ROOM.has(code)) {
-        isBack()
-        throw new FilesError('full', code)
+      if (code !== undefined && DISK_FULL_CODES.has(code)) {
+        markAvailable()
+        throw new FileStoreError('full', code)
       }
-      wentAway(code)
-      throw new FilesError('away', code)
+      markUnavailable(code)
+      throw new FileStoreError('away', code)
     }
   }
 
@@ -90,49 +90,51 @@ export function openFiles(folder: FilesFolder | undefined, { changed, damaged }:
     folder,
 
     /** Why no file can be had just now; undefined where they can, as far as is known. Asks nobody. */
-    get problem(): FilesProblem | undefined {
-      return !folder ? 'off' : isForeign ? 'foreign' : away ? 'away' : undefined
+    get problem(): FileStoreProblem | undefined {
+      return !folder ? 'off' : isUnshared ? 'foreign' : outage ? 'away' : undefined
     },
 
     /** Makes the picture and its thumbnail from an upload. Needs no folder. @throws FilesError */
-    scale: (sent: Uint8Array): Promise<Scaled | { refused: NotTaken }> =>
-      scalers.ask('scale', { sent }, SCALE_MS).catch(error => {
+    scale: (upload: Uint8Array): Promise<ScaledPicture | { refused: PictureRejection }> =>
+      scalePool.run('scale', { upload }, SCALE_TIMEOUT_MS).catch(error => {
         // An upload that crashes the worker counts as broken.
-        if (error instanceof FilesError && error.code === 'EENDED') return { refused: 'broken' as const }
-        throw error instanceof FilesError ? new FilesError('busy', error.code) : error
+        if (error instanceof FileStoreError && error.code === 'EENDED') return { refused: 'broken' as const }
+        throw error instanceof FileStoreError ? new FileStoreError('busy', error.code) : error
       }),
 
     /** Whole and on the disk when it returns their hashes. @throws FilesError */
-    keep: (contents: Uint8Array[]): Promise<string[]> =>
-      inFolder('keep', { contents, make: folder?.isOwn === true }, longMs),
+    write: (contents: Uint8Array[]): Promise<string[]> =>
+      runFolderJob('write', { contents, createFolder: folder?.isOwn === true }, slowJobTimeoutMs),
 
     /** Undefined where there is no such file, or it is damaged. @throws FilesError */
     read: (hash: string): Promise<Uint8Array | undefined> =>
-      inFolder('read', { hash, isShared: folder?.isOwn === false }, readMs).catch(error => {
+      runFolderJob('read', { hash, isShared: folder?.isOwn === false }, readTimeoutMs).catch(error => {
         if ((error as NodeJS.ErrnoException).code !== 'EDAMAGED') throw error
-        damaged(hash)
+        onCorruptFile(hash)
         return undefined
       }),
 
     /** @see Jobs.old @throws FilesError */
-    old: (part: number, olderThanMs: number, limit: number) => inFolder('old', { part, olderThanMs, limit }, longMs),
-    setAside: (hashes: string[], olderThanMs: number) => inFolder('setAside', { hashes, olderThanMs }, longMs),
-    takeAway: (hashes: string[], putBack: string[], olderThanMs: number) =>
-      inFolder('takeAway', { hashes, putBack, olderThanMs }, longMs),
+    listOld: (shard: number, olderThanMs: number, limit: number) =>
+      runFolderJob('listOld', { shard, olderThanMs, limit }, slowJobTimeoutMs),
+    setAside: (hashes: string[], olderThanMs: number) =>
+      runFolderJob('setAside', { hashes, olderThanMs }, slowJobTimeoutMs),
+    finishSweep: (hashes: string[], toRestore: string[], olderThanMs: number) =>
+      runFolderJob('finishSweep', { hashes, toRestore, olderThanMs }, slowJobTimeoutMs),
 
     /** Leaves a mark, and says whose it does not find. `isNew`: also where none was ever left. @throws FilesError */
-    mark: (own: string, others: string[], isNew: boolean): Promise<string[]> =>
-      inFolder('mark', { own, others, isNew }, longMs),
+    writeMarker: (ownId: string, peerIds: string[], isNew: boolean): Promise<string[]> =>
+      runFolderJob('writeMarker', { ownId, peerIds, isNew }, slowJobTimeoutMs),
 
     /** Notes whether this folder turned out to be a different one from the other servers'. */
-    foreign(is: boolean): void {
-      if (is !== isForeign) changed(is ? 'foreign' : undefined, undefined)
-      isForeign = is
+    setUnshared(value: boolean): void {
+      if (value !== isUnshared) onStatusChange(value ? 'foreign' : undefined, undefined)
+      isUnshared = value
     },
 
     close(): void {
-      scalers.close()
-      keepers.close()
+      scalePool.close()
+      ioPool.close()
     }
   }
 }

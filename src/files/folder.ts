@@ -19,28 +19,28 @@ import { dirname, join } from 'node:path'
  * process of its own, which may wait for ever.
  */
 
-const HASH = /^[0-9a-f]{64}$/
+const HASH_PATTERN = /^[0-9a-f]{64}$/
 /** A file that is being swept, and is put back where somebody turns out to need it. */
-const ASIDE = '.aside'
-const DRAFT = '.draft'
-const MARKS = '.servers'
-const FORGET_MARKS_MS = 24 * 60 * 60_000
+const ASIDE_SUFFIX = '.aside'
+const TEMP_SUFFIX = '.draft'
+const MARKER_FOLDER = '.servers'
+const MARKER_TTL_MS = 24 * 60 * 60_000
 
-export const hashOf = (content: Uint8Array): string => createHash('sha256').update(content).digest('hex')
+export const hashContent = (content: Uint8Array): string => createHash('sha256').update(content).digest('hex')
 
-const codeOf = (error: unknown) => (error as NodeJS.ErrnoException).code
+const getErrorCode = (error: unknown) => (error as NodeJS.ErrnoException).code
 
-function pathOf(folder: string, hash: string): string {
+function getFilePath(folder: string, hash: string): string {
   // Never a path: what comes from outside is a hash or nothing.
-  if (!HASH.test(hash)) throw new Error('not a hash')
+  if (!HASH_PATTERN.test(hash)) throw new Error('not a hash')
   return join(folder, hash.slice(0, 2), hash)
 }
 
-function unlessMissing<R>(act: () => R): R | undefined {
+function ignoreMissing<R>(action: () => R): R | undefined {
   try {
-    return act()
+    return action()
   } catch (error) {
-    if (codeOf(error) === 'ENOENT') return undefined
+    if (getErrorCode(error) === 'ENOENT') return undefined
     throw error
   }
 }
@@ -54,85 +54,86 @@ function flushFolder(path: string): void {
   }
 }
 
-function makeFolder(path: string): void {
+function ensureFolder(path: string): void {
   try {
     mkdirSync(path, { mode: 0o700 })
   } catch (error) {
-    if (codeOf(error) === 'EEXIST') return
+    if (getErrorCode(error) === 'EEXIST') return
     throw error
   }
   flushFolder(dirname(path))
 }
 
-const createDraftPath = (path: string): string => `${path}.${randomBytes(6).toString('hex')}${DRAFT}`
+const createTempPath = (path: string): string => `${path}.${randomBytes(6).toString('hex')}${TEMP_SUFFIX}`
 
 /** Whole and on the disk, or not there: written beside, flushed, renamed, and the name flushed, too. */
-function writeWhole(path: string, content: Uint8Array): void {
-  const draft = createDraftPath(path)
+function writeAtomically(path: string, content: Uint8Array): void {
+  const tempPath = createTempPath(path)
   try {
-    const descriptor = openSync(draft, 'wx', 0o600)
+    const descriptor = openSync(tempPath, 'wx', 0o600)
     try {
       for (let written = 0; written < content.length; ) written += writeSync(descriptor, content, written)
       fsyncSync(descriptor)
     } finally {
       closeSync(descriptor)
     }
-    renameSync(draft, path)
+    renameSync(tempPath, path)
   } catch (error) {
-    rmSync(draft, { force: true })
+    rmSync(tempPath, { force: true })
     throw error
   }
   flushFolder(dirname(path))
 }
 
 /** A volume that is no longer mounted leaves an empty folder in its place, whose files nobody would see again. */
-const assertMarked = (folder: string): void => void statSync(join(folder, MARKS))
+const assertMounted = (folder: string): void => void statSync(join(folder, MARKER_FOLDER))
 
 /**
  * Stores files and returns their hashes. An existing file is written again, which repairs it and keeps the sweep from taking it for
  * old.
  */
-export function keep(folder: string, contents: readonly Uint8Array[], make: boolean): string[] {
-  if (make) makeFolder(folder)
-  else assertMarked(folder)
+export function storeFiles(folder: string, contents: readonly Uint8Array[], createFolder: boolean): string[] {
+  if (createFolder) ensureFolder(folder)
+  else assertMounted(folder)
   return contents.map(content => {
-    const hash = hashOf(content)
-    const path = pathOf(folder, hash)
-    makeFolder(dirname(path))
-    writeWhole(path, content)
+    const hash = hashContent(content)
+    const path = getFilePath(folder, hash)
+    ensureFolder(dirname(path))
+    writeAtomically(path, content)
     return hash
   })
 }
 
-export function read(folder: string, hash: string, isShared: boolean): Uint8Array | undefined {
-  const path = pathOf(folder, hash)
+export function readStoredFile(folder: string, hash: string, isShared: boolean): Uint8Array | undefined {
+  const path = getFilePath(folder, hash)
   const content =
-    unlessMissing(() => readFileSync(path)) ??
-    unlessMissing(() => readFileSync(path + ASIDE)) ??
+    ignoreMissing(() => readFileSync(path)) ??
+    ignoreMissing(() => readFileSync(path + ASIDE_SUFFIX)) ??
     // Put back in between.
-    unlessMissing(() => readFileSync(path))
+    ignoreMissing(() => readFileSync(path))
   if (content === undefined) {
-    if (isShared) assertMarked(folder)
+    if (isShared) assertMounted(folder)
     return undefined
   }
   // A disk that gives back something else must not pass for the picture.
-  if (hashOf(content) !== hash) throw Object.assign(new Error('a file is not what its name says'), { code: 'EDAMAGED' })
+  if (hashContent(content) !== hash)
+    throw Object.assign(new Error('a file is not what its name says'), { code: 'EDAMAGED' })
   return content
 }
 
 /** The hashes of old files in one of the 256 subfolders, so that no call takes long. Deletes old drafts on the way. */
-export function old(folder: string, part: number, olderThanMs: number, limit: number): string[] {
+export function listOldFiles(folder: string, shard: number, olderThanMs: number, limit: number): string[] {
   const hashes = new Set<string>()
-  const at = join(folder, part.toString(16).padStart(2, '0'))
-  for (const name of unlessMissing(() => readdirSync(at)) ?? []) {
-    const path = join(at, name)
-    const isOld = () => Date.now() - (unlessMissing(() => statSync(path))?.mtimeMs ?? Date.now()) >= olderThanMs
-    if (name.endsWith(DRAFT)) {
+  const shardPath = join(folder, shard.toString(16).padStart(2, '0'))
+  for (const name of ignoreMissing(() => readdirSync(shardPath)) ?? []) {
+    const path = join(shardPath, name)
+    const isOld = () => Date.now() - (ignoreMissing(() => statSync(path))?.mtimeMs ?? Date.now()) >= olderThanMs
+    if (name.endsWith(TEMP_SUFFIX)) {
       if (isOld()) rmSync(path, { force: true })
       continue
     }
-    const hash = name.endsWith(ASIDE) ? name.slice(0, -ASIDE.length) : name
-    if (HASH.test(hash) && isOld()) hashes.add(hash)
+    const hash = name.endsWith(ASIDE_SUFFIX) ? name.slice(0, -ASIDE_SUFFIX.length) : name
+    if (HASH_PATTERN.test(hash) && isOld()) hashes.add(hash)
     if (hashes.size >= limit) break
   }
   return [...hashes]
@@ -142,18 +143,18 @@ export function old(folder: string, part: number, olderThanMs: number, limit: nu
  * The first half of a sweep: renames old files so that they can still be put back, and returns their hashes. A file that somebody
  * writes again meanwhile stays.
  */
-export function setAside(folder: string, hashes: readonly string[], olderThanMs: number): string[] {
+export function setFilesAside(folder: string, hashes: readonly string[], olderThanMs: number): string[] {
   return hashes.filter(hash => {
-    const path = pathOf(folder, hash)
-    const moved = unlessMissing(() => {
-      renameSync(path, path + ASIDE)
+    const path = getFilePath(folder, hash)
+    const moved = ignoreMissing(() => {
+      renameSync(path, path + ASIDE_SUFFIX)
       return true
     })
     // The file may be aside already, left by a server that died while sweeping.
-    const stats = unlessMissing(() => statSync(path + ASIDE))
+    const stats = ignoreMissing(() => statSync(path + ASIDE_SUFFIX))
     if (!stats) return false
     if (moved && Date.now() - stats.mtimeMs < olderThanMs) {
-      unlessMissing(() => renameSync(path + ASIDE, path))
+      ignoreMissing(() => renameSync(path + ASIDE_SUFFIX, path))
       return false
     }
     return true
@@ -161,46 +162,46 @@ export function setAside(folder: string, hashes: readonly string[], olderThanMs:
 }
 
 /** The second half of a sweep: restores `putBack`, and deletes the files of `hashes` that are set aside and still old. */
-export function takeAway(
+export function finishFileSweep(
   folder: string,
   hashes: readonly string[],
-  putBack: readonly string[],
+  toRestore: readonly string[],
   olderThanMs: number
 ): void {
-  for (const hash of putBack) {
-    const path = pathOf(folder, hash)
-    unlessMissing(() => renameSync(path + ASIDE, path))
+  for (const hash of toRestore) {
+    const path = getFilePath(folder, hash)
+    ignoreMissing(() => renameSync(path + ASIDE_SUFFIX, path))
   }
   for (const hash of hashes) {
     // Another server's sweep may have just set a new upload aside under the same name. Under a name of its own, the file that is
     // checked is the one that is deleted.
-    const path = pathOf(folder, hash)
-    const claimed = createDraftPath(path)
-    unlessMissing(() => {
-      renameSync(path + ASIDE, claimed)
+    const path = getFilePath(folder, hash)
+    const claimed = createTempPath(path)
+    ignoreMissing(() => {
+      renameSync(path + ASIDE_SUFFIX, claimed)
       if (Date.now() - statSync(claimed).mtimeMs < olderThanMs) renameSync(claimed, path)
       else rmSync(claimed)
     })
   }
 }
 
-const markOf = (folder: string, id: string): string => {
+const getMarkerPath = (folder: string, id: string): string => {
   if (!/^[\w-]{1,43}$/.test(id)) throw new Error('not a mark')
-  return join(folder, MARKS, id)
+  return join(folder, MARKER_FOLDER, id)
 }
 
 /** Leaves this server's mark, and returns those of `others` that are missing. `isNew`: the folder of marks may have to be made. */
-export function mark(folder: string, own: string, others: readonly string[], isNew: boolean): string[] {
-  if (isNew) makeFolder(join(folder, MARKS))
-  else assertMarked(folder)
-  const path = markOf(folder, own)
+export function writeServerMarker(folder: string, ownId: string, peerIds: readonly string[], isNew: boolean): string[] {
+  if (isNew) ensureFolder(join(folder, MARKER_FOLDER))
+  else assertMounted(folder)
+  const path = getMarkerPath(folder, ownId)
   // Touched each time, as old marks are deleted below.
-  if (unlessMissing(() => statSync(path))) utimesSync(path, new Date(), new Date())
-  else writeWhole(path, new Uint8Array())
-  for (const name of readdirSync(join(folder, MARKS))) {
-    const other = join(folder, MARKS, name)
-    const age = Date.now() - (unlessMissing(() => statSync(other))?.mtimeMs ?? Date.now())
-    if (age > FORGET_MARKS_MS) rmSync(other, { force: true })
+  if (ignoreMissing(() => statSync(path))) utimesSync(path, new Date(), new Date())
+  else writeAtomically(path, new Uint8Array())
+  for (const name of readdirSync(join(folder, MARKER_FOLDER))) {
+    const markerPath = join(folder, MARKER_FOLDER, name)
+    const ageMs = Date.now() - (ignoreMissing(() => statSync(markerPath))?.mtimeMs ?? Date.now())
+    if (ageMs > MARKER_TTL_MS) rmSync(markerPath, { force: true })
   }
-  return others.filter(id => unlessMissing(() => statSync(markOf(folder, id))) === undefined)
+  return peerIds.filter(id => ignoreMissing(() => statSync(getMarkerPath(folder, id))) === undefined)
 }

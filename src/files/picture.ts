@@ -1,11 +1,11 @@
 import sharp from 'sharp'
-import { hashOf } from './folder.ts'
-import type { NotTaken, Scaled } from './jobs.ts'
+import { hashContent } from './folder.ts'
+import type { PictureRejection, ScaledPicture } from './jobs.ts'
 
 /** Enough for cameras of 50 megapixels. It bounds memory, as a progressive or interlaced picture is decoded whole. */
 const MAX_PIXELS = 8192 * 6144
-const SIDE = 1600
-const SMALL_SIDE = 240
+const MAX_SIDE_PX = 1600
+const THUMBNAIL_SIDE_PX = 240
 
 // Allows only JPEG, PNG and WebP. The library could also read SVG, PDF and more.
 sharp.block({ operation: ['VipsForeignLoad'] })
@@ -16,40 +16,40 @@ sharp.cache(false)
 sharp.concurrency(1)
 
 /** Judges by the first bytes, as the sender chooses the file's name and its content type. */
-function kindOf(sent: Uint8Array): 'taken' | NotTaken {
-  if (sent.length === 0) return 'empty'
-  const head = Buffer.from(sent.subarray(0, 12)).toString('latin1')
-  if (head.startsWith('\xff\xd8\xff') || head.startsWith('\x89PNG\r\n\x1a\n')) return 'taken'
-  if (/^RIFF.{4}WEBP/s.test(head)) return 'taken'
+function checkFormat(upload: Uint8Array): 'supported' | PictureRejection {
+  if (upload.length === 0) return 'empty'
+  const head = Buffer.from(upload.subarray(0, 12)).toString('latin1')
+  if (head.startsWith('\xff\xd8\xff') || head.startsWith('\x89PNG\r\n\x1a\n')) return 'supported'
+  if (/^RIFF.{4}WEBP/s.test(head)) return 'supported'
   return /^.{4}ftyp(hei[cmsx]|hev[cmsx]|mif1|msf1)/s.test(head) ? 'heic' : 'kind'
 }
 
 /** Makes an upright JPEG of at most 1,600 px a side, and a square thumbnail. Metadata is dropped. */
-export async function scale(sent: Uint8Array): Promise<Scaled | { refused: NotTaken }> {
-  const kind = kindOf(sent)
-  if (kind !== 'taken') return { refused: kind }
-  const open = (from: Uint8Array) =>
-    sharp(from, { limitInputPixels: MAX_PIXELS, failOn: 'error', sequentialRead: true })
+export async function scalePicture(upload: Uint8Array): Promise<ScaledPicture | { refused: PictureRejection }> {
+  const format = checkFormat(upload)
+  if (format !== 'supported') return { refused: format }
+  const open = (input: Uint8Array) =>
+    sharp(input, { limitInputPixels: MAX_PIXELS, failOn: 'error', sequentialRead: true })
   let pixels: number
   try {
-    const { width, height } = await sharp(sent, { limitInputPixels: false }).metadata()
+    const { width, height } = await sharp(upload, { limitInputPixels: false }).metadata()
     pixels = width * height
   } catch {
     return { refused: 'broken' }
   }
   if (!(pixels > 0 && pixels <= MAX_PIXELS)) return { refused: pixels > 0 ? 'pixels' : 'broken' }
   try {
-    const { data, info } = await open(sent)
+    const { data, info } = await open(upload)
       .autoOrient()
-      .resize({ width: SIDE, height: SIDE, fit: 'inside', withoutEnlargement: true })
+      .resize({ width: MAX_SIDE_PX, height: MAX_SIDE_PX, fit: 'inside', withoutEnlargement: true })
       .flatten({ background: '#fff' })
       .jpeg({ quality: 80 })
       .toBuffer({ resolveWithObject: true })
-    const small = await open(data)
-      .resize({ width: SMALL_SIDE, height: SMALL_SIDE, fit: 'cover' })
+    const thumbnail = await open(data)
+      .resize({ width: THUMBNAIL_SIDE_PX, height: THUMBNAIL_SIDE_PX, fit: 'cover' })
       .jpeg({ quality: 75 })
       .toBuffer()
-    return { picture: data, small, width: info.width, height: info.height, of: hashOf(sent) }
+    return { picture: data, thumbnail, width: info.width, height: info.height, uploadHash: hashContent(upload) }
   } catch {
     return { refused: 'broken' }
   }

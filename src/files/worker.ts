@@ -1,28 +1,36 @@
-import { keep, mark, old, read, setAside, takeAway } from './folder.ts'
-import type { Answer, Ask, JobName, Order, Report } from './jobs.ts'
+import {
+  finishFileSweep,
+  listOldFiles,
+  readStoredFile,
+  setFilesAside,
+  storeFiles,
+  writeServerMarker
+} from './folder.ts'
+import type { FileJobName, JobInput, JobMessage, JobResult, WorkerMessage } from './jobs.ts'
 
 // A child process that runs a web server's file jobs one at a time. If the disk hangs, only this process does.
 
-const jobs: { [J in JobName]: (ask: Ask<J>) => Answer<J> | Promise<Answer<J>> } = {
+const handlers: { [J in FileJobName]: (input: JobInput<J>) => JobResult<J> | Promise<JobResult<J>> } = {
   // Loaded where a picture is sent: its library is large.
-  scale: async ({ sent }) => (await import('./picture.ts')).scale(sent),
-  keep: ({ folder, contents, make }) => keep(folder, contents, make),
-  read: ({ folder, hash, isShared }) => read(folder, hash, isShared),
-  old: ({ folder, part, olderThanMs, limit }) => old(folder, part, olderThanMs, limit),
-  setAside: ({ folder, hashes, olderThanMs }) => setAside(folder, hashes, olderThanMs),
-  takeAway: ({ folder, hashes, putBack, olderThanMs }) => void takeAway(folder, hashes, putBack, olderThanMs),
-  mark: ({ folder, own, others, isNew }) => mark(folder, own, others, isNew)
+  scale: async ({ upload }) => (await import('./picture.ts')).scalePicture(upload),
+  write: ({ folder, contents, createFolder }) => storeFiles(folder, contents, createFolder),
+  read: ({ folder, hash, isShared }) => readStoredFile(folder, hash, isShared),
+  listOld: ({ folder, shard, olderThanMs, limit }) => listOldFiles(folder, shard, olderThanMs, limit),
+  setAside: ({ folder, hashes, olderThanMs }) => setFilesAside(folder, hashes, olderThanMs),
+  finishSweep: ({ folder, hashes, toRestore, olderThanMs }) =>
+    void finishFileSweep(folder, hashes, toRestore, olderThanMs),
+  writeMarker: ({ folder, ownId, peerIds, isNew }) => writeServerMarker(folder, ownId, peerIds, isNew)
 }
 
-const tell = (report: Report) => process.send?.(report)
+const send = (workerMessage: WorkerMessage) => process.send?.(workerMessage)
 
-process.on('message', async ({ id, job, ask }: Order) => {
-  tell({ id, begun: true })
+process.on('message', async ({ id, job, input }: JobMessage) => {
+  send({ id, started: true })
   try {
-    tell({ id, answer: await (jobs[job] as (ask: unknown) => unknown)(ask) })
+    send({ id, result: await (handlers[job] as (input: unknown) => unknown)(input) })
   } catch (error) {
     const { code = 'EUNKNOWN', message } = error as NodeJS.ErrnoException
-    tell({ id, failure: { code, message } })
+    send({ id, failure: { code, message } })
   }
 })
 

@@ -1,18 +1,18 @@
-import type { pt } from './pt.ts'
+import type { ptCatalogue } from './pt.ts'
 
 /** A text; `{name}` in it is a parameter. A pair is chosen by the parameter `count`. */
-export type Message = string | { readonly one: string; readonly other: string }
+export type MessageTemplate = string | { readonly one: string; readonly other: string }
 /** The same keys in another language. */
-export type Texts<Portuguese> = { readonly [K in keyof Portuguese]: Message }
+export type Translations<Portuguese> = { readonly [K in keyof Portuguese]: MessageTemplate }
 
-export type Params = Record<string, string | number>
-export type MessageKey = keyof typeof pt
-export type Catalogue = Texts<typeof pt>
+export type MessageParams = Record<string, string | number>
+export type MessageKey = keyof typeof ptCatalogue
+export type MessageCatalogue = Translations<typeof ptCatalogue>
 
 /** A message that is put into words where its reader's language is known. */
-export interface Said {
+export interface MessageDescriptor {
   key: MessageKey
-  params?: Params
+  params?: MessageParams
   /** Further sentences. */
-  also?: Said[] | undefined
+  also?: MessageDescriptor[] | undefined
 }

@@ -1,7 +1,7 @@
-import type { Texts } from './catalogue.ts'
-import type { common as pt } from './common.pt.ts'
+import type { Translations } from './catalogue.ts'
+import type { commonTexts as pt } from './common.pt.ts'
 
-export const common: Texts<typeof pt> = {
+export const commonTexts: Translations<typeof pt> = {
   'html.lang': 'en-GB',
   'title.error': 'Error: {title}',
   tagline: 'The shopping list that never gets lost',

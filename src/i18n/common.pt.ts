@@ -1,4 +1,4 @@
-export const common = {
+export const commonTexts = {
   'html.lang': 'pt-PT',
   'title.error': 'Erro: {title}',
   tagline: 'A lista de compras que não se perde',

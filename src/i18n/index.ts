@@ -1,52 +1,55 @@
-import { isolated } from '../shared/text.ts'
-import type { Catalogue, Message, MessageKey, Params, Said } from './catalogue.ts'
-import { en } from './en.ts'
-import { es } from './es.ts'
-import { pt } from './pt.ts'
-import { type TimeLook, timeLooks } from './times.ts'
+import { isolateBidi } from '../shared/text.ts'
+import type { MessageCatalogue, MessageDescriptor, MessageKey, MessageParams, MessageTemplate } from './catalogue.ts'
+import { enCatalogue } from './en.ts'
+import { esCatalogue } from './es.ts'
+import { ptCatalogue } from './pt.ts'
+import { TIME_FORMATS, type TimeFormatName } from './times.ts'
 
-export type { MessageKey, Params, Said } from './catalogue.ts'
+export type { MessageDescriptor, MessageKey, MessageParams } from './catalogue.ts'
 export type Language = 'pt' | 'en' | 'es'
-export type Translate = (key: MessageKey, params?: Params) => string
+export type Translate = (key: MessageKey, params?: MessageParams) => string
 
 /** In the order in which they are offered; the first is the default. */
-export const languages: readonly Language[] = ['pt', 'en', 'es']
+export const SUPPORTED_LANGUAGES: readonly Language[] = ['pt', 'en', 'es']
 
 /** Each language's name, in that language. */
 export const languageNames: Readonly<Record<Language, string>> = { pt: 'Português', en: 'English', es: 'Español' }
 
-const catalogues: Readonly<Record<Language, Catalogue>> = { pt, en, es }
+const catalogues: Readonly<Record<Language, MessageCatalogue>> = { pt: ptCatalogue, en: enCatalogue, es: esCatalogue }
 const locales: Readonly<Record<Language, string>> = { pt: 'pt-PT', en: 'en-GB', es: 'es-ES' }
 
-export const isLanguage = (value: unknown): value is Language => languages.includes(value as Language)
+export const isLanguage = (value: unknown): value is Language => SUPPORTED_LANGUAGES.includes(value as Language)
 
 export const isMessageKey = (value: unknown): value is MessageKey =>
-  typeof value === 'string' && Object.hasOwn(pt, value)
+  typeof value === 'string' && Object.hasOwn(ptCatalogue, value)
 
 /**
  * For a page's scripts: the texts whose keys begin with one of `starts`, as JSON that is safe inside of a `<script>`. A
  * parameter that is not given stays as `{name}`, for the script to fill.
  */
-export function scriptTexts(t: Translate): (starts: string[], params?: Params) => string {
-  const known = new Map<string, string>()
-  return (starts, params) => {
-    if (params) return textsAsJson(t, starts, params)
-    const name = starts.join(' ')
-    const json = known.get(name) ?? textsAsJson(t, starts)
-    known.set(name, json)
+export function createScriptTextSerializer(t: Translate): (prefixes: string[], params?: MessageParams) => string {
+  const cache = new Map<string, string>()
+  return (prefixes, params) => {
+    if (params) return serializeTexts(t, prefixes, params)
+    const cacheKey = prefixes.join(' ')
+    const json = cache.get(cacheKey) ?? serializeTexts(t, prefixes)
+    cache.set(cacheKey, json)
     return json
   }
 }
 
-function textsAsJson(t: Translate, starts: string[], params?: Params): string {
-  const keys = starts.flatMap(start => {
-    const found = (Object.keys(pt) as MessageKey[]).filter(key => key.startsWith(start))
-    if (found.length === 0) throw new Error(`Unknown message keys: ${start}`)
-    return found
+function serializeTexts(t: Translate, prefixes: string[], params?: MessageParams): string {
+  const keys = prefixes.flatMap(prefix => {
+    const matching = (Object.keys(ptCatalogue) as MessageKey[]).filter(key => key.startsWith(prefix))
+    if (matching.length === 0) throw new Error(`Unknown message keys: ${prefix}`)
+    return matching
   })
   const json = JSON.stringify(Object.fromEntries(keys.map(key => [key, t(key, params)])))
   // One character beyond Latin-1 would make V8 store the whole page with two bytes a character.
-  return json.replaceAll(/[<\u0100-\uffff]/g, found => `\\u${found.charCodeAt(0).toString(16).padStart(4, '0')}`)
+  return json.replaceAll(
+    /[<\u0100-\uffff]/g,
+    character => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`
+  )
 }
 
 /** Literal text at even places, parameter names at odd ones; a plain string when there is no parameter. */
@@ -58,18 +61,18 @@ function compileText(text: string): Pattern {
   return parts.length === 1 ? text : parts
 }
 
-function compile(message: Message): Compiled {
+function compile(message: MessageTemplate): Compiled {
   return typeof message === 'string'
     ? compileText(message)
     : { one: compileText(message.one), other: compileText(message.other) }
 }
 
-function fill(pattern: Pattern, params: Params): string {
+function fill(pattern: Pattern, params: MessageParams): string {
   if (typeof pattern === 'string') return pattern
   let text = ''
   for (const [index, part] of pattern.entries()) {
     const param = index % 2 === 0 ? part : (params[part] ?? `{${part}}`)
-    text += typeof param === 'string' ? isolated(param) : param
+    text += typeof param === 'string' ? isolateBidi(param) : param
   }
   return text
 }
@@ -98,19 +101,19 @@ const translators: Readonly<Record<Language, Translate>> = {
 }
 
 /** Always the same function for a language. It throws on a key that does not exist. */
-export const translator = (language: Language): Translate => translators[language]
+export const getTranslatorForLanguage = (language: Language): Translate => translators[language]
 
-export const textOf = (t: Translate, { key, params, also = [] }: Said): string =>
-  [t(key, params), ...also.map(one => textOf(t, one))].join(' ')
+export const translateMessage = (t: Translate, { key, params, also = [] }: MessageDescriptor): string =>
+  [t(key, params), ...also.map(message => translateMessage(t, message))].join(' ')
 
 /** No browser sends a longer header, so the rest of one is ignored. */
-const maxHeaderLength = 512
+const MAX_HEADER_LENGTH = 512
 
 /** The offered language a person prefers most, by the `Accept-Language` header; Portuguese when none matches. */
 export function negotiateLanguage(acceptLanguage: string | undefined): Language {
   let best: Language = 'pt'
   let bestQuality = 0
-  for (const range of (acceptLanguage ?? '').slice(0, maxHeaderLength).split(',')) {
+  for (const range of (acceptLanguage ?? '').slice(0, MAX_HEADER_LENGTH).split(',')) {
     const [tag = '', ...parameters] = range.split(';')
     const primary = tag.trim().toLowerCase().split('-')[0]
     const language = primary === '*' ? 'pt' : primary
@@ -125,17 +128,17 @@ export function negotiateLanguage(acceptLanguage: string | undefined): Language 
   return best
 }
 
-const formats = (options: Intl.DateTimeFormatOptions): Record<Language, Intl.DateTimeFormat> => ({
+const createFormats = (options: Intl.DateTimeFormatOptions): Record<Language, Intl.DateTimeFormat> => ({
   pt: new Intl.DateTimeFormat(locales.pt, options),
   en: new Intl.DateTimeFormat(locales.en, options),
   es: new Intl.DateTimeFormat(locales.es, options)
 })
 
-const dateTimeFormats = formats({ ...timeLooks.moment, timeZoneName: 'short' })
-const shortDateFormats = formats(timeLooks.date)
-const hourFormats = formats({ ...timeLooks.hour, timeZoneName: 'short' })
-const dateFormats = formats(timeLooks.day)
-const timeFormats = formats({ timeStyle: 'long' })
+const dateTimeFormats = createFormats({ ...TIME_FORMATS.moment, timeZoneName: 'short' })
+const shortDateFormats = createFormats(TIME_FORMATS.date)
+const hourFormats = createFormats({ ...TIME_FORMATS.hour, timeZoneName: 'short' })
+const dateFormats = createFormats(TIME_FORMATS.day)
+const timeFormats = createFormats({ timeStyle: 'long' })
 
 /** `20/11/2025, 23:01 UTC`. All times here are in the server's time zone. */
 export const formatDateTime = (language: Language, date: Date): string => dateTimeFormats[language].format(date)
@@ -147,24 +150,24 @@ export const formatDate = (language: Language, date: Date): string => dateFormat
 export const formatTime = (language: Language, date: Date): string => timeFormats[language].format(date)
 
 /** The zone of a server's times on that day, as `formatDateTime` names it. */
-const zoneOf = (language: Language, date: Date): string =>
+const getTimeZoneName = (language: Language, date: Date): string =>
   dateTimeFormats[language].formatToParts(date).find(({ type }) => type === 'timeZoneName')?.value ?? ''
 
 /** For templates: a time as an element, which scripts turn into the reader's own (web/shared/times.ts). */
-export const timeElement =
+export const createTimeElementFormatter =
   (language: Language) =>
-  (at: number | string, look: TimeLook = 'moment'): string => {
+  (at: number | string, format: TimeFormatName = 'moment'): string => {
     const date = new Date(at)
     const text = {
       moment: () => formatDateTime(language, date),
       hour: () => hourFormats[language].format(date),
-      date: () => `${shortDateFormats[language].format(date)} (${zoneOf(language, date)})`,
-      day: () => `${formatDate(language, date)} (${zoneOf(language, date)})`
-    }[look]()
-    return `<time datetime="${date.toISOString()}" data-look="${look}">${text}</time>`
+      date: () => `${shortDateFormats[language].format(date)} (${getTimeZoneName(language, date)})`,
+      day: () => `${formatDate(language, date)} (${getTimeZoneName(language, date)})`
+    }[format]()
+    return `<time datetime="${date.toISOString()}" data-look="${format}">${text}</time>`
   }
 
-const units = [
+const DURATION_UNITS = [
   ['day', 86_400],
   ['hour', 3_600],
   ['minute', 60],
@@ -173,15 +176,15 @@ const units = [
 
 /** The two largest units that are not zero, rounded up so that a person told to wait does not come too early. */
 export function formatDuration(language: Language, seconds: number): string {
-  let left = Math.max(1, Math.ceil(seconds))
-  const largest = units.findIndex(([, size]) => left >= size)
-  const [, step] = units[Math.min(largest + 1, units.length - 1)] ?? units[3]
-  left = Math.ceil(left / step) * step
+  let remaining = Math.max(1, Math.ceil(seconds))
+  const largest = DURATION_UNITS.findIndex(([, size]) => remaining >= size)
+  const [, step] = DURATION_UNITS[Math.min(largest + 1, DURATION_UNITS.length - 1)] ?? DURATION_UNITS[3]
+  remaining = Math.ceil(remaining / step) * step
 
   const parts: string[] = []
-  for (const [unit, size] of units) {
-    const count = Math.floor(left / size)
-    left -= count * size
+  for (const [unit, size] of DURATION_UNITS) {
+    const count = Math.floor(remaining / size)
+    remaining -= count * size
     if (count > 0) parts.push(count.toLocaleString(locales[language], { style: 'unit', unit, unitDisplay: 'long' }))
   }
   return new Intl.ListFormat(locales[language]).format(parts)

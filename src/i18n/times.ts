@@ -1,5 +1,5 @@
 /** The formats of times on pages. The server writes them in its own zone and names it; scripts rewrite them in the reader's zone. */
-export const timeLooks = {
+export const TIME_FORMATS = {
   /** Short, for lists: `20/11/2025, 23:01`. */
   moment: { day: 'numeric', month: 'short', year: 'numeric', hour: '2-digit', minute: '2-digit' },
   /** The heading of a day in the history: `quinta-feira, 20 de novembro`. */
@@ -10,4 +10,4 @@ export const timeLooks = {
   day: { weekday: 'long', day: 'numeric', month: 'long', year: 'numeric' }
 } as const
 
-export type TimeLook = keyof typeof timeLooks
+export type TimeFormatName = keyof typeof TIME_FORMATS

@@ -1,8 +1,8 @@
 import { and, eq, exists, gt, isNull, or, type Placeholder, type SQL, sql } from 'drizzle-orm'
 import type { Db } from '../store/db.ts'
-import { invitations, lists, members, type Role } from '../store/tables.ts'
+import { invitations, type ListRole, lists, members } from '../store/tables.ts'
 
-export type { MemberRole, Role } from '../store/tables.ts'
+export type { ListRole, MemberRole } from '../store/tables.ts'
 
 /** A list by its number, or the account's first one, which also has the number 0 as it may not be there yet. */
 export type ListId = 'first' | number
@@ -20,7 +20,7 @@ export interface ListRef {
 /** A list and who asks for it. Queries filter by the owner; changes and idempotency keys belong to the actor. */
 export interface ListAccess extends ListRef {
   actorId: number
-  role: Role
+  role: ListRole
   /** The owner's name, where that is somebody else. */
   owner?: string
   /** The account has no such list, so no query will find it. */
@@ -28,31 +28,34 @@ export interface ListAccess extends ListRef {
 }
 
 /** The actor of changes made through a guest link. No account has this id. */
-export const GUEST = 0
+export const GUEST_ACTOR_ID = 0
 
 /** One of an account's own lists. */
-export const ownList = (accountId: number, id: ListId = 'first'): ListAccess => ({
+export const createOwnerAccess = (accountId: number, id: ListId = 'first'): ListAccess => ({
   ownerId: accountId,
   id,
   actorId: accountId,
   role: 'owner'
 })
 
-const RANKS: readonly Role[] = ['reader', 'writer', 'owner']
+const ROLES_ASCENDING: readonly ListRole[] = ['reader', 'writer', 'owner']
 
 /** Whether `role` allows everything that `needed` does. */
-export const suffices = (role: Role, needed: Role): boolean => RANKS.indexOf(role) >= RANKS.indexOf(needed)
+export const hasRole = (role: ListRole, required: ListRole): boolean =>
+  ROLES_ASCENDING.indexOf(role) >= ROLES_ASCENDING.indexOf(required)
 
-export const isFirst = (list: ListId | Placeholder): list is 'first' | 0 => list === 'first' || list === 0
+export const isFirstList = (list: ListId | Placeholder): list is 'first' | 0 => list === 'first' || list === 0
 
-type Asked = { [K in 'ownerId' | 'id']: ListRef[K] | Placeholder }
+type ListRefParams = { [K in 'ownerId' | 'id']: ListRef[K] | Placeholder }
 
 /** Condition: the row of `lists` is the list asked for. */
-export const isList = ({ ownerId, id }: Asked): SQL | undefined =>
-  isFirst(id) ? eq(lists.firstOf, ownerId) : and(eq(lists.id, id), eq(lists.ownerId, ownerId), isNull(lists.removedAt))
+export const matchesList = ({ ownerId, id }: ListRefParams): SQL | undefined =>
+  isFirstList(id)
+    ? eq(lists.firstOf, ownerId)
+    : and(eq(lists.id, id), eq(lists.ownerId, ownerId), isNull(lists.removedAt))
 
 /** Condition: the link can still be used. */
-export const isOpenLink = (now: number): SQL | undefined =>
+export const isValidLink = (now: number): SQL | undefined =>
   and(
     isNull(invitations.revokedAt),
     gt(invitations.expiresAt, now),
@@ -63,23 +66,27 @@ export const isOpenLink = (now: number): SQL | undefined =>
  * Condition: the actor may write on the row of `lists`. The writing transaction checks this again, as a member may have been
  * removed or a link revoked since the request began.
  */
-export function mayWrite(tx: Db, { ownerId, actorId = ownerId, guestLink }: ListRef): SQL | undefined {
+export function canWriteList(tx: Db, { ownerId, actorId = ownerId, guestLink }: ListRef): SQL | undefined {
   if (actorId === ownerId) return undefined
   if (guestLink !== undefined) {
-    const isIt = and(eq(invitations.id, guestLink), eq(invitations.listId, lists.id), eq(invitations.role, 'writer'))
-    const open = and(isIt, isOpenLink(Date.now()))
-    return exists(tx.select({ role: invitations.role }).from(invitations).where(open))
+    const isWriterLink = and(
+      eq(invitations.id, guestLink),
+      eq(invitations.listId, lists.id),
+      eq(invitations.role, 'writer')
+    )
+    const isValid = and(isWriterLink, isValidLink(Date.now()))
+    return exists(tx.select({ role: invitations.role }).from(invitations).where(isValid))
   }
   const isWriter = and(eq(members.listId, lists.id), eq(members.accountId, actorId), eq(members.role, 'writer'))
   return exists(tx.select({ role: members.role }).from(members).where(isWriter))
 }
 
 /** Whether anybody but its owner uses the list in `lists`, or may by a guest's link. */
-export const isShared = (db: Db): SQL => {
-  const isGuests = and(eq(invitations.listId, lists.id), eq(invitations.isGuest, 1))
-  const member = exists(db.select({ id: members.listId }).from(members).where(eq(members.listId, lists.id)))
-  return sql`(${member} or ${exists(db.select({ id: invitations.listId }).from(invitations).where(isGuests))})`
+export const isListShared = (db: Db): SQL => {
+  const isGuestLink = and(eq(invitations.listId, lists.id), eq(invitations.isGuest, 1))
+  const hasMember = exists(db.select({ id: members.listId }).from(members).where(eq(members.listId, lists.id)))
+  return sql`(${hasMember} or ${exists(db.select({ id: invitations.listId }).from(invitations).where(isGuestLink))})`
 }
 
 /** `OpenList.place` in SQL, for the current row of `lists`. */
-export const placeOfItems: SQL = sql`case when ${lists.firstOf} is null then ${lists.id} else 0 end`
+export const itemListIdSql: SQL = sql`case when ${lists.firstOf} is null then ${lists.id} else 0 end`

@@ -12,14 +12,14 @@ export function parseId(raw: unknown): number | undefined {
 }
 
 /** The most ids that one request may name. */
-export const MOST_IDS = 10_000
+export const MAX_IDS_PER_REQUEST = 10_000
 
-const listOf = (raw: unknown): unknown[] => (Array.isArray(raw) ? raw : raw === undefined || raw === '' ? [] : [raw])
+const toArray = (raw: unknown): unknown[] => (Array.isArray(raw) ? raw : raw === undefined || raw === '' ? [] : [raw])
 
 /** Reads ids that were sent as one value or several, in a form or in JSON. */
 export function parseIds(raw: unknown): number[] | undefined {
-  const ids = listOf(raw).map(parseId)
-  return ids.length <= MOST_IDS && ids.every(id => id !== undefined) ? (ids as number[]) : undefined
+  const ids = toArray(raw).map(parseId)
+  return ids.length <= MAX_IDS_PER_REQUEST && ids.every(id => id !== undefined) ? (ids as number[]) : undefined
 }
 
 /** A change's number. */
@@ -31,17 +31,17 @@ export function parseVersion(raw: unknown): number | undefined {
 /** An item's id, or its uid: the id that an API client chose for it. */
 export type ItemRef = number | string
 
-export const isId = (ref: ItemRef): ref is number => typeof ref === 'number'
-export const isUid = (ref: ItemRef): ref is string => typeof ref === 'string'
+export const isItemId = (ref: ItemRef): ref is number => typeof ref === 'number'
+export const isItemUid = (ref: ItemRef): ref is string => typeof ref === 'string'
 
-interface Named {
+interface ListIdentity {
   id: number
   isFirst: boolean
 }
 
 /** What addresses and forms call a list: the first one has no number before it is written to. */
-export const listIdOf = ({ id, isFirst }: Named): ListId => (isFirst ? 'first' : id)
+export const toListId = ({ id, isFirst }: ListIdentity): ListId => (isFirst ? 'first' : id)
 
 /** The list that a request names, among all that the account has. */
-export const findNamed = <L extends Named>(all: readonly L[], named: ListId): L | undefined =>
-  all.find(one => (named === 'first' ? one.isFirst : one.id === named))
+export const findListById = <L extends ListIdentity>(lists: readonly L[], listId: ListId): L | undefined =>
+  lists.find(list => (listId === 'first' ? list.isFirst : list.id === listId))

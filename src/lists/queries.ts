@@ -13,14 +13,14 @@ import {
   type SQL,
   sql
 } from 'drizzle-orm'
-import { type Db, padded } from '../store/db.ts'
+import { type Db, padToPowerOfTwo } from '../store/db.ts'
 import { lockAccount } from '../store/lock-account.ts'
 import { accounts, items, lists, type MemberRole, members } from '../store/tables.ts'
-import { isList, type ListRef, placeOfItems } from './access.ts'
-import { type ListRow, type OpenList, withPlace } from './changes/list-writer.ts'
+import { itemListIdSql, type ListRef, matchesList } from './access.ts'
+import { type ListRow, type LockedList, withItemListId } from './changes/list-writer.ts'
 
 /** A list, and how much is on it. */
-export interface CountedList extends ListRow {
+export interface ListWithCounts extends ListRow {
   open: number
   done: number
 }
@@ -29,9 +29,9 @@ const isRemoved = (accountId: number, id: number) =>
   and(eq(lists.id, id), eq(lists.ownerId, accountId), isNotNull(lists.removedAt))
 
 /** Queries of `lists`. rows.ts has those that change an open list. */
-export const listStore = {
+export const listQueries = {
   /** An account's lists, the first one first; that one only once it was written to. */
-  async all(db: Db, accountId: number): Promise<CountedList[]> {
+  async findOwned(db: Db, accountId: number): Promise<ListWithCounts[]> {
     const counts = db
       .select({ place: items.listId, n: count().as('n'), done: count(items.doneAt).as('done') })
       .from(items)
@@ -41,16 +41,16 @@ export const listStore = {
     const rows = await db
       .select({ list: lists, n: counts.n, done: counts.done })
       .from(lists)
-      .leftJoin(counts, eq(counts.place, placeOfItems))
+      .leftJoin(counts, eq(counts.place, itemListIdSql))
       .where(and(eq(lists.ownerId, accountId), isNull(lists.removedAt)))
       .orderBy(isNull(lists.firstOf), asc(lists.id))
     return rows.map(({ list, n, done }) => ({ ...list, open: (n ?? 0) - (done ?? 0), done: done ?? 0 }))
   },
 
   /** The lists that others share with an account. */
-  shared: async (db: Db, accountId: number): Promise<(CountedList & { role: MemberRole; owner: string })[]> =>
+  findShared: async (db: Db, accountId: number): Promise<(ListWithCounts & { role: MemberRole; owner: string })[]> =>
     db
-      .select({ ...countedColumns(db), role: members.role, owner: accounts.name })
+      .select({ ...columnsWithCounts(db), role: members.role, owner: accounts.name })
       .from(lists)
       .innerJoin(members, and(eq(members.listId, lists.id), eq(members.accountId, accountId)))
       .innerJoin(accounts, eq(accounts.id, lists.ownerId))
@@ -58,40 +58,40 @@ export const listStore = {
       .orderBy(asc(members.joinedAt), asc(lists.id)),
 
   /** The version of each list that one of these accounts may use. */
-  versions: async (
+  findVersions: async (
     db: Db,
     accountIds: readonly number[]
   ): Promise<{ accountId: number; list: number; version: number }[]> => {
-    const asked = padded(accountIds)
+    const paddedIds = padToPowerOfTwo(accountIds)
     return db
       .select({ accountId: lists.ownerId, list: lists.id, version: lists.version })
       .from(lists)
-      .where(and(inArray(lists.ownerId, asked), isNull(lists.removedAt)))
+      .where(and(inArray(lists.ownerId, paddedIds), isNull(lists.removedAt)))
       .unionAll(
         db
           .select({ accountId: members.accountId, list: lists.id, version: lists.version })
           .from(members)
           .innerJoin(lists, and(eq(lists.id, members.listId), isNull(lists.removedAt)))
-          .where(inArray(members.accountId, asked))
+          .where(inArray(members.accountId, paddedIds))
       )
   },
 
   /** One that was not removed; undefined for the first list, too, until it was written to. */
-  find: (db: Db, list: ListRef): Promise<CountedList | undefined> => findCounted(db, isList(list)),
+  find: (db: Db, list: ListRef): Promise<ListWithCounts | undefined> => findWithCounts(db, matchesList(list)),
 
   /** One by its number, removed or not. */
-  findAny: (db: Db, accountId: number, listId: number): Promise<CountedList | undefined> =>
-    findCounted(db, and(eq(lists.id, listId), eq(lists.ownerId, accountId))),
+  findIncludingRemoved: (db: Db, accountId: number, listId: number): Promise<ListWithCounts | undefined> =>
+    findWithCounts(db, and(eq(lists.id, listId), eq(lists.ownerId, accountId))),
 
   /** Items of the first list while it has no row. */
-  async countOfFirst(db: Db, accountId: number): Promise<number> {
+  async countFirstListItems(db: Db, accountId: number): Promise<number> {
     const isOnFirst = and(eq(items.accountId, accountId), eq(items.listId, 0))
     const [found] = await db.select({ n: count() }).from(items).where(isOnFirst)
     return found?.n ?? 0
   },
 
   /** Those that were removed since, the latest first. */
-  removedSince: async (db: Db, accountId: number, since: number, limit: number): Promise<ListRow[]> =>
+  findRemovedSince: async (db: Db, accountId: number, since: number, limit: number): Promise<ListRow[]> =>
     db
       .select()
       .from(lists)
@@ -124,32 +124,32 @@ export const listStore = {
   async add(
     tx: Db,
     { isTemplate, ...list }: Pick<ListRow, 'ownerId' | 'name' | 'version' | 'createdAt'> & { isTemplate: boolean }
-  ): Promise<OpenList> {
+  ): Promise<LockedList> {
     const row = { ...list, isTemplate: Number(isTemplate), firstOf: null, putAwayAt: null, removedAt: null }
-    return withPlace({ ...row, id: await tx.insertReturningId(lists, row) })
+    return withItemListId({ ...row, id: await tx.insertReturningId(lists, row) })
   },
 
   /** A removed list, its version raised; undefined where there is none. */
-  async openRemoved(tx: Db, accountId: number, id: number): Promise<OpenList | undefined> {
-    const raised = { version: sql`${lists.version} + 1` }
-    if ((await tx.update(lists).set(raised).where(isRemoved(accountId, id))).affectedRows === 0) return undefined
+  async lockRemoved(tx: Db, accountId: number, id: number): Promise<LockedList | undefined> {
+    const incremented = { version: sql`${lists.version} + 1` }
+    if ((await tx.update(lists).set(incremented).where(isRemoved(accountId, id))).affectedRows === 0) return undefined
     const [list] = await tx.select().from(lists).where(isRemoved(accountId, id))
-    return list && withPlace(list)
+    return list && withItemListId(list)
   }
 }
 
-async function findCounted(db: Db, condition: SQL | undefined): Promise<CountedList | undefined> {
-  const [found] = await db.select(countedColumns(db)).from(lists).where(condition)
+async function findWithCounts(db: Db, condition: SQL | undefined): Promise<ListWithCounts | undefined> {
+  const [found] = await db.select(columnsWithCounts(db)).from(lists).where(condition)
   return found
 }
 
-function countedColumns(db: Db) {
-  const isHere = and(eq(items.accountId, lists.ownerId), eq(items.listId, placeOfItems))
-  const countHere = (isWanted: SQL) =>
-    sql`${db.select({ n: count() }).from(items).where(and(isHere, isWanted))}`.mapWith(Number)
+function columnsWithCounts(db: Db) {
+  const belongsToList = and(eq(items.accountId, lists.ownerId), eq(items.listId, itemListIdSql))
+  const countItems = (condition: SQL) =>
+    sql`${db.select({ n: count() }).from(items).where(and(belongsToList, condition))}`.mapWith(Number)
   return {
     ...getTableColumns(lists),
-    open: countHere(isNull(items.doneAt)),
-    done: countHere(isNotNull(items.doneAt))
+    open: countItems(isNull(items.doneAt)),
+    done: countItems(isNotNull(items.doneAt))
   }
 }

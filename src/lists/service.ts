@@ -1,181 +1,223 @@
 import type { Store } from '../open-store.ts'
 import type { DbSession } from '../store/db-session.ts'
-import { CalledOff } from '../store/errors.ts'
+import { Rollback } from '../store/errors.ts'
 import type { ChangeKind } from '../store/tables.ts'
-import { isFirst, type ListAccess, type Role } from './access.ts'
-import { askedBy, type Done, isStale, type Refused, resultOf, type Seen, versionsOf } from './changes/change-log.ts'
-import { type ListContent, reversed } from './changes/diff.ts'
-import { firstBefore, listContentOf, listRows, type OpenList } from './changes/list-writer.ts'
-import { UNDO_MS } from './history/service.ts'
-import { type ListInfo, listInfo } from './items/service.ts'
-import { withUniqueUids } from './items/uids.ts'
-import { checkRoomForLists, MAX_WITH_DELETED, type NoRoomForLists } from './limits.ts'
-import type { CountedList } from './queries.ts'
+import { isFirstList, type ListAccess, type ListRole } from './access.ts'
+import {
+  type ChangeApplied,
+  type ChangeRejected,
+  createChangeRequest,
+  isStale,
+  type Precondition,
+  preconditionDigestParts,
+  toChangeResult
+} from './changes/change-log.ts'
+import { invertItemChanges, type ListContent } from './changes/diff.ts'
+import { type LockedList, listWriter, placeholderFirstList, toListContent } from './changes/list-writer.ts'
+import { UNDO_WINDOW_MS } from './history/service.ts'
+import { type ListInfo, toListInfo } from './items/service.ts'
+import { dropConflictingUids } from './items/uids.ts'
+import { assertCanOwnLists, type ListLimitExceeded, MAX_LISTS_WITH_DELETED } from './limits.ts'
+import type { ListWithCounts } from './queries.ts'
 
-export type Lists = ReturnType<typeof listRules>
+export type ListService = ReturnType<typeof createListService>
 
-export interface CountedListInfo extends ListInfo {
+export interface ListSummary extends ListInfo {
   /** Items that are still to buy. */
   open: number
   /** Items that were ticked off. */
   done: number
   /** What whoever asks may do with it. */
-  role: Role
+  role: ListRole
 }
 
 /** A list in the overview of an account's lists. */
-interface ListWithPeople extends CountedListInfo {
+interface ListOverviewEntry extends ListSummary {
   /** The names of the others who use it, its owner first. */
   people: string[]
 }
 
-type Change = Done | Refused
+type ChangeResult = ChangeApplied | ChangeRejected
 /** An account's first list cannot be archived or deleted. */
-type NotFirst = { status: 'firstList' }
+type FirstListRejection = { status: 'firstList' }
 /** It is not at the version asked for. */
-type Stale = { status: 'stale' }
+type StaleList = { status: 'stale' }
 
 /** An open list has the version of the change that is being made, one more than was seen. */
-function refuseStale({ version }: OpenList, seen: Seen): void {
-  if (isStale(seen, version - 1)) throw new CalledOff({ status: 'stale' } satisfies Stale)
+function assertNotStale({ version }: LockedList, precondition: Precondition): void {
+  if (isStale(precondition, version - 1)) throw new Rollback({ status: 'stale' } satisfies StaleList)
 }
 
-export function listRules({ lists, changes, history, members }: Store) {
+export function createListService({ lists, changes, history, members }: Store) {
   /** Changes the list itself, not its items. */
-  const set = async (
+  const updateSettings = async (
     db: DbSession,
     list: ListAccess,
     kind: ChangeKind,
-    wanted: (at: number) => Partial<ListContent>,
+    getSettings: (at: number) => Partial<ListContent>,
     key?: string,
-    seen: Seen = {}
-  ): Promise<Change | NotFirst | Stale> => {
+    precondition: Precondition = {}
+  ): Promise<ChangeResult | FirstListRejection | StaleList> => {
     const at = Date.now()
     // The digest must not depend on the moment, or a repeated request would be another one.
-    const asked = askedBy(list.actorId, key, kind, list.id, JSON.stringify(wanted(0)), ...versionsOf(seen))
-    const outcome = await changes.decide<NotFirst | Stale>(db, asked, list, async (tx, list) => {
-      refuseStale(list, seen)
-      const isFirst = list.firstOf !== null
-      if (isFirst && (kind === 'away' || kind === 'back')) throw new CalledOff({ status: 'firstList' })
-      const was = listContentOf(list)
-      const after = wanted(at)
-      await listRows.setList(tx, list, after)
-      const before = Object.fromEntries(Object.keys(after).map(field => [field, was[field as keyof ListContent]]))
-      return { kind, detail: { items: [], list: { before, after } } }
-    })
-    return resultOf(outcome)
+    const changeRequest = createChangeRequest(
+      list.actorId,
+      key,
+      kind,
+      list.id,
+      JSON.stringify(getSettings(0)),
+      ...preconditionDigestParts(precondition)
+    )
+    const outcome = await changes.applyToList<FirstListRejection | StaleList>(
+      db,
+      changeRequest,
+      list,
+      async (tx, list) => {
+        assertNotStale(list, precondition)
+        const isFirst = list.firstOf !== null
+        if (isFirst && (kind === 'away' || kind === 'back')) throw new Rollback({ status: 'firstList' })
+        const current = toListContent(list)
+        const after = getSettings(at)
+        await listWriter.updateList(tx, list, after)
+        const before = Object.fromEntries(Object.keys(after).map(field => [field, current[field as keyof ListContent]]))
+        return { kind, detail: { items: [], list: { before, after } } }
+      }
+    )
+    return toChangeResult(outcome)
   }
 
-  const countedInfo = (
-    { open, done, ...list }: CountedList,
-    as: Pick<ListAccess, 'actorId' | 'role' | 'owner'>
-  ): CountedListInfo => ({ ...listInfo(list, as), open, done, role: as.role })
+  const toSummary = (
+    { open, done, ...list }: ListWithCounts,
+    access: Pick<ListAccess, 'actorId' | 'role' | 'owner'>
+  ): ListSummary => ({ ...toListInfo(list, access), open, done, role: access.role })
   /** The first list, before it was ever written to. */
-  const firstOf = async (db: DbSession, accountId: number): Promise<CountedListInfo> => ({
-    ...listInfo(firstBefore(accountId), { actorId: accountId }),
-    ...{ open: await lists.countOfFirst(db, accountId), done: 0, role: 'owner' }
+  const getPlaceholderSummary = async (db: DbSession, accountId: number): Promise<ListSummary> => ({
+    ...toListInfo(placeholderFirstList(accountId), { actorId: accountId }),
+    ...{ open: await lists.countFirstListItems(db, accountId), done: 0, role: 'owner' }
   })
 
   return {
     /** A list, put away or not, without what is on it. */
-    async find(db: DbSession, list: ListAccess): Promise<CountedListInfo | undefined> {
+    async find(db: DbSession, list: ListAccess): Promise<ListSummary | undefined> {
       const found = await lists.find(db, list)
-      if (found) return countedInfo(found, list)
-      return isFirst(list.id) ? firstOf(db, list.ownerId) : undefined
+      if (found) return toSummary(found, list)
+      return isFirstList(list.id) ? getPlaceholderSummary(db, list.ownerId) : undefined
     },
 
     /** A list as a change left it, whatever happened to it since; undefined where it is gone for good. */
-    async after(
+    async findAtVersion(
       db: DbSession,
-      where: ListAccess,
+      access: ListAccess,
       { listId, version }: { listId: number; version: number }
-    ): Promise<CountedListInfo | undefined> {
-      const found = await lists.findAny(db, where.ownerId, listId)
+    ): Promise<ListSummary | undefined> {
+      const found = await lists.findIncludingRemoved(db, access.ownerId, listId)
       if (!found) return undefined
-      const then = { ...countedInfo(found, where), version }
-      for await (const { detail } of history.back(db, listId, { after: version, before: found.version + 1 })) {
-        Object.assign(then, detail.list?.before)
+      const snapshot = { ...toSummary(found, access), version }
+      for await (const { detail } of history.iterateBackwards(db, listId, {
+        after: version,
+        before: found.version + 1
+      })) {
+        Object.assign(snapshot, detail.list?.before)
         for (const { before, after } of detail.items) {
           // A change keeps only the fields that changed, so it may not say whether the item was ticked off.
-          const isKnown = before === null || after === null || 'doneAt' in after
-          if (!isKnown) continue
-          if (after !== null) then[after.doneAt ? 'done' : 'open'] -= 1
-          if (before !== null) then[before.doneAt ? 'done' : 'open'] += 1
+          const affectsCounts = before === null || after === null || 'doneAt' in after
+          if (!affectsCounts) continue
+          if (after !== null) snapshot[after.doneAt ? 'done' : 'open'] -= 1
+          if (before !== null) snapshot[before.doneAt ? 'done' : 'open'] += 1
         }
       }
-      return then
+      return snapshot
     },
 
     /** All lists that an account may use: its own, the first one first, also those that were put away, then those of others. */
-    async all(db: DbSession, accountId: number): Promise<ListWithPeople[]> {
-      const isOwner = { actorId: accountId, role: 'owner' } as const
-      const own = (await lists.all(db, accountId)).map(list => countedInfo(list, isOwner))
-      if (!own.some(({ isFirst }) => isFirst)) own.unshift(await firstOf(db, accountId))
-      const others = await lists.shared(db, accountId)
-      const names = await members.names(
+    async findAll(db: DbSession, accountId: number): Promise<ListOverviewEntry[]> {
+      const ownerAccess = { actorId: accountId, role: 'owner' } as const
+      const owned = (await lists.findOwned(db, accountId)).map(list => toSummary(list, ownerAccess))
+      if (!owned.some(({ isFirst }) => isFirst)) owned.unshift(await getPlaceholderSummary(db, accountId))
+      const shared = await lists.findShared(db, accountId)
+      const names = await members.findNames(
         db,
-        [...own, ...others].map(({ id }) => id)
+        [...owned, ...shared].map(({ id }) => id)
       )
-      const namesOn = (listId: number) =>
-        names.filter(one => one.listId === listId && one.id !== accountId).map(({ name }) => name)
+      const getMemberNames = (listId: number) =>
+        names.filter(member => member.listId === listId && member.id !== accountId).map(({ name }) => name)
       return [
-        ...own.map(list => ({ ...list, people: namesOn(list.id) })),
-        ...others.map(({ owner, role, ...list }) => ({
-          ...countedInfo(list, { actorId: accountId, role, owner }),
-          people: [owner, ...namesOn(list.id)]
+        ...owned.map(list => ({ ...list, people: getMemberNames(list.id) })),
+        ...shared.map(({ owner, role, ...list }) => ({
+          ...toSummary(list, { actorId: accountId, role, owner }),
+          people: [owner, ...getMemberNames(list.id)]
         }))
       ]
     },
 
     /** A new list, at the end. */
-    async make(
+    async create(
       db: DbSession,
       accountId: number,
       { name, isTemplate = false }: { name: string; isTemplate?: boolean },
       key?: string
-    ): Promise<Change | NoRoomForLists> {
-      const asked = askedBy(accountId, key, 'make', name, String(isTemplate))
-      const outcome = await changes.compose<NoRoomForLists>(db, asked, async (tx, write) => {
-        await checkRoomForLists(tx, accountId, 1, asked.at)
+    ): Promise<ChangeResult | ListLimitExceeded> {
+      const changeRequest = createChangeRequest(accountId, key, 'make', name, String(isTemplate))
+      const outcome = await changes.applyToLists<ListLimitExceeded>(db, changeRequest, async (tx, recordChange) => {
+        await assertCanOwnLists(tx, accountId, 1, changeRequest.at)
         const list = await lists.add(tx, {
           ownerId: accountId,
           name,
           isTemplate,
           version: 1,
-          createdAt: asked.at
+          createdAt: changeRequest.at
         })
-        return write(list, { kind: 'make', detail: { items: [], list: { before: {}, after: { name, isTemplate } } } })
+        return recordChange(list, {
+          kind: 'make',
+          detail: { items: [], list: { before: {}, after: { name, isTemplate } } }
+        })
       })
-      return resultOf(outcome)
+      return toChangeResult(outcome)
     },
 
-    rename: (db: DbSession, list: ListAccess, name: string, key?: string, seen?: Seen) =>
-      set(db, list, 'rename', () => ({ name }), key, seen),
+    rename: (db: DbSession, list: ListAccess, name: string, key?: string, precondition?: Precondition) =>
+      updateSettings(db, list, 'rename', () => ({ name }), key, precondition),
 
-    setTemplate: (db: DbSession, list: ListAccess, isTemplate: boolean, key?: string, seen?: Seen) =>
-      set(db, list, 'template', () => ({ isTemplate }), key, seen),
+    setTemplate: (db: DbSession, list: ListAccess, isTemplate: boolean, key?: string, precondition?: Precondition) =>
+      updateSettings(db, list, 'template', () => ({ isTemplate }), key, precondition),
 
     /** Archives a list with its items. */
-    putAway: (db: DbSession, list: ListAccess, key?: string, seen?: Seen) =>
-      set(db, list, 'away', at => ({ putAwayAt: at }), key, seen),
+    archive: (db: DbSession, list: ListAccess, key?: string, precondition?: Precondition) =>
+      updateSettings(db, list, 'away', at => ({ putAwayAt: at }), key, precondition),
 
-    takeBack: (db: DbSession, list: ListAccess, key?: string, seen?: Seen) =>
-      set(db, list, 'back', () => ({ putAwayAt: null }), key, seen),
+    unarchive: (db: DbSession, list: ListAccess, key?: string, precondition?: Precondition) =>
+      updateSettings(db, list, 'back', () => ({ putAwayAt: null }), key, precondition),
 
     /** Removes a list and all that is on it; for 30 days it can be restored. */
-    async remove(db: DbSession, list: ListAccess, key?: string, seen: Seen = {}): Promise<Change | NotFirst | Stale> {
-      const asked = askedBy(list.actorId, key, 'drop', list.id, ...versionsOf(seen))
-      const outcome = await changes.decide<NotFirst | Stale>(db, asked, list, async (tx, list) => {
-        refuseStale(list, seen)
-        if (list.firstOf !== null) throw new CalledOff({ status: 'firstList' })
-        const removed = await listRows.removeAll(tx, list, await listRows.all(tx, list))
-        await listRows.setList(tx, list, { removedAt: asked.at })
-        return {
-          kind: 'drop',
-          detail: { items: removed, list: { before: { removedAt: null }, after: { removedAt: asked.at } } }
+    async remove(
+      db: DbSession,
+      list: ListAccess,
+      key?: string,
+      precondition: Precondition = {}
+    ): Promise<ChangeResult | FirstListRejection | StaleList> {
+      const changeRequest = createChangeRequest(
+        list.actorId,
+        key,
+        'drop',
+        list.id,
+        ...preconditionDigestParts(precondition)
+      )
+      const outcome = await changes.applyToList<FirstListRejection | StaleList>(
+        db,
+        changeRequest,
+        list,
+        async (tx, list) => {
+          assertNotStale(list, precondition)
+          if (list.firstOf !== null) throw new Rollback({ status: 'firstList' })
+          const removed = await listWriter.removeAll(tx, list, await listWriter.findAll(tx, list))
+          await listWriter.updateList(tx, list, { removedAt: changeRequest.at })
+          return {
+            kind: 'drop',
+            detail: { items: removed, list: { before: { removedAt: null }, after: { removedAt: changeRequest.at } } }
+          }
         }
-      })
-      return resultOf(outcome)
+      )
+      return toChangeResult(outcome)
     },
 
     /** Brings a removed list back, with all that was on it. This is an undo, so no limit refuses it. */
@@ -183,32 +225,38 @@ export function listRules({ lists, changes, history, members }: Store) {
       db: DbSession,
       { ownerId: accountId, actorId, id }: ListAccess,
       key?: string
-    ): Promise<Change | { status: 'tooOld' }> {
-      const asked = askedBy(actorId, key, 'restore', id)
-      const outcome = await changes.compose<{ status: 'tooOld' | 'noList' }>(db, asked, async (tx, write) => {
-        const list = id === 'first' ? undefined : await lists.openRemoved(tx, accountId, id)
-        if (!list?.removedAt) throw new CalledOff({ status: 'noList' })
-        const { removedAt, version } = list
-        if (removedAt < asked.at - UNDO_MS) throw new CalledOff({ status: 'tooOld' })
-        // A removed list cannot be changed, so its latest change is its removal.
-        const { value: drop } = await history.back(tx, list.id, { after: 0, before: version, maxRows: 1 }).next()
-        if (drop?.detail.list?.after.removedAt !== removedAt) throw new CalledOff({ status: 'noList' })
-        const back = await withUniqueUids(tx, list, reversed(drop.detail.items))
-        await listRows.putBack(tx, list, back)
-        await listRows.setList(tx, list, { removedAt: null })
-        return write(list, {
-          kind: 'restore',
-          isExempt: true,
-          detail: { items: back, list: { before: { removedAt }, after: { removedAt: null } } }
-        })
-      })
-      return resultOf(outcome)
+    ): Promise<ChangeResult | { status: 'tooOld' }> {
+      const changeRequest = createChangeRequest(actorId, key, 'restore', id)
+      const outcome = await changes.applyToLists<{ status: 'tooOld' | 'noList' }>(
+        db,
+        changeRequest,
+        async (tx, recordChange) => {
+          const list = id === 'first' ? undefined : await lists.lockRemoved(tx, accountId, id)
+          if (!list?.removedAt) throw new Rollback({ status: 'noList' })
+          const { removedAt, version } = list
+          if (removedAt < changeRequest.at - UNDO_WINDOW_MS) throw new Rollback({ status: 'tooOld' })
+          // A removed list cannot be changed, so its latest change is its removal.
+          const { value: removal } = await history
+            .iterateBackwards(tx, list.id, { after: 0, before: version, maxRows: 1 })
+            .next()
+          if (removal?.detail.list?.after.removedAt !== removedAt) throw new Rollback({ status: 'noList' })
+          const restored = await dropConflictingUids(tx, list, invertItemChanges(removal.detail.items))
+          await listWriter.restore(tx, list, restored)
+          await listWriter.updateList(tx, list, { removedAt: null })
+          return recordChange(list, {
+            kind: 'restore',
+            isExempt: true,
+            detail: { items: restored, list: { before: { removedAt }, after: { removedAt: null } } }
+          })
+        }
+      )
+      return toChangeResult(outcome)
     },
 
     /** Lists that can be restored, the latest first. */
-    recentlyRemoved: async (db: DbSession, accountId: number): Promise<ListInfo[]> =>
-      (await lists.removedSince(db, accountId, Date.now() - UNDO_MS, MAX_WITH_DELETED)).map(list =>
-        listInfo(list, { actorId: accountId })
+    findRecentlyRemoved: async (db: DbSession, accountId: number): Promise<ListInfo[]> =>
+      (await lists.findRemovedSince(db, accountId, Date.now() - UNDO_WINDOW_MS, MAX_LISTS_WITH_DELETED)).map(list =>
+        toListInfo(list, { actorId: accountId })
       )
   }
 }

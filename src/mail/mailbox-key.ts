@@ -1,5 +1,5 @@
 import { domainToUnicode } from 'node:url'
-import { emailKey } from '../shared/normalize-email.ts'
+import { toLoginKey } from '../shared/normalize-email.ts'
 
 /** Comments, quotes and angle brackets, which mail servers ignore in an address. */
 const DECORATION = /\([^()]*\)|["<>\\]/g
@@ -19,7 +19,7 @@ function toCanonical(email: string): string {
  * accounts with aliases cannot delay the mail of the account that has it.
  */
 export function getMailboxKey(address: string): string {
-  const email = emailKey(address)
+  const email = toLoginKey(address)
   const canonical = toCanonical(email)
   return canonical === email ? email : `alias of ${canonical}`
 }

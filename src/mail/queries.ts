@@ -6,21 +6,21 @@ import { loginFailures, mails } from '../store/tables.ts'
 export type MailRow = typeof mails.$inferSelect
 
 /** One unit of a mailbox's rate limit. It is a row of `login_failures`, which outlives the mail and its account. */
-interface Slot {
+interface RateLimitSlot {
   id: string
   mailId: string
   takenAt: number
 }
 
 /** `mails`: what is still to be sent, by whichever web server comes first. */
-export const mailStore = {
+export const mailQueries = {
   /** The same again changes nothing. */
   async add(db: Db, mail: MailRow): Promise<void> {
-    await db.insertNew(mails, mail)
+    await db.insertIfAbsent(mails, mail)
   },
 
   /** Mails that wait for the same slot are due together. The oldest account comes first, so that new accounts cannot starve it. */
-  due: async (db: Db, now: number, limit: number): Promise<MailRow[]> =>
+  listDue: async (db: Db, now: number, limit: number): Promise<MailRow[]> =>
     db.select().from(mails).where(lte(mails.dueAt, now)).orderBy(asc(mails.dueAt), asc(mails.accountId)).limit(limit),
 
   /** Lists an account's mails of one kind that no server has claimed or tried, the newest first. */
@@ -37,29 +37,33 @@ export const mailStore = {
       .limit(limit),
 
   /** Postpones a mail unless its time has changed meanwhile, so that only one server claims it. */
-  async putOff(db: Db, mail: MailRow, { dueAt, tries }: Pick<MailRow, 'dueAt' | 'tries'>): Promise<boolean> {
-    const isSame = and(eq(mails.id, mail.id), eq(mails.dueAt, mail.dueAt))
-    return (await db.update(mails).set({ dueAt, tries }).where(isSame)).affectedRows > 0
+  async reschedule(db: Db, mail: MailRow, { dueAt, tries }: Pick<MailRow, 'dueAt' | 'tries'>): Promise<boolean> {
+    const isUnchanged = and(eq(mails.id, mail.id), eq(mails.dueAt, mail.dueAt))
+    return (await db.update(mails).set({ dueAt, tries }).where(isUnchanged)).affectedRows > 0
   },
 
   async remove(db: Db, id: string): Promise<void> {
     await db.delete(mails).where(eq(mails.id, id))
   },
 
-  findSlots: async (db: Db, ids: string[]): Promise<Slot[]> =>
+  findSlots: async (db: Db, ids: string[]): Promise<RateLimitSlot[]> =>
     db
       .select({ id: loginFailures.id, mailId: loginFailures.subject, takenAt: loginFailures.failedAt })
       .from(loginFailures)
       .where(inArray(loginFailures.id, ids)),
 
   /** Takes a slot if it is still as `seen`, where undefined means that it had no row. False if another mail was faster. */
-  async takeSlot(db: Db, { id, mailId, takenAt }: Slot, seen: Slot | undefined): Promise<boolean> {
+  async takeSlot(
+    db: Db,
+    { id, mailId, takenAt }: RateLimitSlot,
+    expected: RateLimitSlot | undefined
+  ): Promise<boolean> {
     const values = { subject: mailId, failedAt: takenAt }
-    if (seen) {
-      const isUnchanged = and(eq(loginFailures.id, id), eq(loginFailures.failedAt, seen.takenAt))
+    if (expected) {
+      const isUnchanged = and(eq(loginFailures.id, id), eq(loginFailures.failedAt, expected.takenAt))
       if ((await db.update(loginFailures).set(values).where(isUnchanged)).affectedRows > 0) return true
     }
     // Also after a failed update, as pruning may have deleted the expired row.
-    return (await db.insertNew(loginFailures, { id, ...values })).affectedRows > 0
+    return (await db.insertIfAbsent(loginFailures, { id, ...values })).affectedRows > 0
   }
 }

@@ -1,7 +1,7 @@
-import { FAILURE_WINDOW_MS } from '../accounts/login/throttle.ts'
+import { LOGIN_FAILURE_WINDOW_MS } from '../accounts/login/throttle.ts'
 import type { Store } from '../open-store.ts'
-import { digest } from '../shared/crypto.ts'
-import { emailKey } from '../shared/normalize-email.ts'
+import { computeDigest } from '../shared/crypto.ts'
+import { toLoginKey } from '../shared/normalize-email.ts'
 import type { DbSession } from '../store/db-session.ts'
 import type { MailKind } from '../store/tables.ts'
 import { getMailboxKey } from './mailbox-key.ts'
@@ -10,7 +10,7 @@ import type { MailRow } from './queries.ts'
 /** Mails to one mailbox. Twelve is the most that the throttle of `/recuperar` allows for one address, so it delays only aliases. */
 const MAILS_PER_HOUR: Readonly<Record<MailKind, number>> = { reset: 12, password: 3, email: 3, formerEmail: 3 }
 /** Slots are pruned with the login failures, so they cannot last longer. */
-const SLOT_MS = FAILURE_WINDOW_MS
+const SLOT_MS = LOGIN_FAILURE_WINDOW_MS
 /** The length of `login_failures.id`. */
 const SLOT_ID_LENGTH = 22
 const MAX_MERGED = 100
@@ -20,7 +20,7 @@ const MAX_MERGED = 100
  * one is atomic across web servers, and a retried mail renews the one that it holds.
  * @returns `reserved`, or the time at which the next slot is free
  */
-export async function reserveSlot(
+export async function reserveMailSlot(
   { mails }: Store,
   db: DbSession,
   { id: mailId, kind }: Pick<MailRow, 'id' | 'kind'>,
@@ -28,13 +28,13 @@ export async function reserveSlot(
 ): Promise<'reserved' | { freeAt: number }> {
   const mailbox = getMailboxKey(address)
   const ids = Array.from({ length: MAILS_PER_HOUR[kind] }, (_, n) =>
-    digest('mail', kind, mailbox, n).slice(0, SLOT_ID_LENGTH)
+    computeDigest('mail', kind, mailbox, n).slice(0, SLOT_ID_LENGTH)
   )
-  return db.repeatable(async () => {
+  return db.withRetry(async () => {
     const slots = await mails.findSlots(db, ids)
     const now = Date.now()
-    const own = slots.find(slot => slot.mailId === mailId)
-    if (own && (await mails.takeSlot(db, { ...own, takenAt: now }, own))) return 'reserved'
+    const ownSlot = slots.find(slot => slot.mailId === mailId)
+    if (ownSlot && (await mails.takeSlot(db, { ...ownSlot, takenAt: now }, ownSlot))) return 'reserved'
     let freeAt = Number.POSITIVE_INFINITY
     for (const id of ids) {
       const slot = slots.find(found => found.id === id)
@@ -48,12 +48,12 @@ export async function reserveSlot(
 }
 
 /** Of `mail` and the untried mails with the same account, kind and address, removes all but the newest, which reports the latest change. */
-export async function mergeRepeats({ mails }: Store, db: DbSession, mail: MailRow): Promise<void> {
+export async function mergeDuplicateMails({ mails }: Store, db: DbSession, mail: MailRow): Promise<void> {
   const untried = await mails.listUntried(db, mail, MAX_MERGED)
-  const repeats = untried.filter(
-    ({ id, address }) => id !== mail.id && emailKey(address ?? '') === emailKey(mail.address ?? '')
+  const duplicates = untried.filter(
+    ({ id, address }) => id !== mail.id && toLoginKey(address ?? '') === toLoginKey(mail.address ?? '')
   )
   // Ties are broken by id, so that two servers never remove each other's newest.
-  const [, ...older] = [mail, ...repeats].sort((a, b) => b.queuedAt - a.queuedAt || (a.id < b.id ? -1 : 1))
-  for (const { id } of older) await db.repeatable(() => mails.remove(db, id))
+  const [, ...older] = [mail, ...duplicates].sort((a, b) => b.queuedAt - a.queuedAt || (a.id < b.id ? -1 : 1))
+  for (const { id } of older) await db.withRetry(() => mails.remove(db, id))
 }

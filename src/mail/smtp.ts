@@ -1,10 +1,10 @@
 import { isIPv4 } from 'node:net'
 import { createTransport } from 'nodemailer'
-import type { Mail } from '../config/mail.ts'
-import type { Letter } from './templates.ts'
+import type { MailConfig } from '../config/mail.ts'
+import type { RenderedMail } from './templates.ts'
 
 /** Longest that a mail server may be silent. */
-const SILENT_MS = 20_000
+const SMTP_TIMEOUT_MS = 20_000
 
 interface Envelope {
   /** Of the mail: the same however often it is sent, so that mailboxes keep one. */
@@ -13,7 +13,7 @@ interface Envelope {
 }
 
 /** Hands a mail to the mail server. @throws what `explain` explains */
-export type Send = (letter: Letter, envelope: Envelope, signal: AbortSignal) => Promise<void>
+export type MailSender = (mail: RenderedMail, envelope: Envelope, signal: AbortSignal) => Promise<void>
 
 /**
  * The EHLO argument: a fully qualified name or an address literal (RFC 5321, 4.1.3). For a host without a domain, which strict servers
@@ -26,26 +26,26 @@ function getEhloName(site: string): string | undefined {
   return host.includes('.') ? host : undefined
 }
 
-export function mailServer({ server, from, site }: Mail): Send {
-  const { login, ...where } = server
+export function createSmtpSender({ server, from, siteUrl }: MailConfig): MailSender {
+  const { login, ...connection } = server
   const transport = createTransport({
-    ...where,
-    name: getEhloName(site),
+    ...connection,
+    name: getEhloName(siteUrl),
     ...(login && { auth: login }),
     // A password goes to nobody but whom a certificate names. Without one, TLS with anybody is better than none.
     requireTLS: login !== undefined,
     tls: { rejectUnauthorized: server.secure || login !== undefined },
-    connectionTimeout: SILENT_MS,
-    greetingTimeout: SILENT_MS,
-    socketTimeout: SILENT_MS,
-    dnsTimeout: SILENT_MS,
+    connectionTimeout: SMTP_TIMEOUT_MS,
+    greetingTimeout: SMTP_TIMEOUT_MS,
+    socketTimeout: SMTP_TIMEOUT_MS,
+    dnsTimeout: SMTP_TIMEOUT_MS,
     disableFileAccess: true,
     disableUrlAccess: true
   })
   const domain = from.address.slice(from.address.indexOf('@') + 1)
-  return async (letter, { id, to }, signal) => {
+  return async (mail, { id, to }, signal) => {
     await transport.sendMail({
-      ...letter,
+      ...mail,
       from,
       to,
       messageId: `<${id}@${domain}>`,
@@ -74,13 +74,22 @@ const RECIPIENT_STATUSES = new Set(['5.1.1', '5.1.2', '5.1.3', '5.1.4', '5.1.6',
  * Classifies a failure. `refused` means that the recipient is permanently undeliverable; the operator may be able to fix anything else.
  * `why` is safe to log: it omits the reply's text, which names the recipient.
  */
-export function explain(error: unknown): { refused: boolean; why: Record<string, string | undefined> } {
+export function classifySmtpError(error: unknown): {
+  isUndeliverable: boolean
+  logFields: Record<string, string | undefined>
+} {
   const { code, command = '', response, permanent, message } = error as SmtpError
-  const [answer, status = ''] = /^\d{3}(?:[ -](\d\.\d{1,3}\.\d{1,3}))?/.exec(response ?? '') ?? []
-  const isNoAddress = code === 'EENVELOPE' && command === 'API'
+  const [replyCode, status = ''] = /^\d{3}(?:[ -](\d\.\d{1,3}\.\d{1,3}))?/.exec(response ?? '') ?? []
+  const isInvalidAddress = code === 'EENVELOPE' && command === 'API'
   return {
-    refused:
-      isNoAddress || (permanent === true && ['RCPT TO', 'DATA'].includes(command) && RECIPIENT_STATUSES.has(status)),
-    why: { code, command, answer, ...(command === 'CONN' && response === undefined && { reason: message }) }
+    isUndeliverable:
+      isInvalidAddress ||
+      (permanent === true && ['RCPT TO', 'DATA'].includes(command) && RECIPIENT_STATUSES.has(status)),
+    logFields: {
+      code,
+      command,
+      answer: replyCode,
+      ...(command === 'CONN' && response === undefined && { reason: message })
+    }
   }
 }

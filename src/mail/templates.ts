@@ -1,13 +1,13 @@
-import { formatDateTime, translator } from '../i18n/index.ts'
+import { formatDateTime, getTranslatorForLanguage } from '../i18n/index.ts'
 import type { MailRow } from './queries.ts'
 
-export interface Letter {
+export interface RenderedMail {
   subject: string
   text: string
   html: string
 }
 
-interface Facts {
+interface MailContext {
   /** Whom it is for, as they call themselves. */
   name: string
   /** Where people reach the site. */
@@ -20,19 +20,19 @@ interface Facts {
  * The name as a mail may have it: none that mail programs would make a link of, as whoever signs up with another's e-mail chooses
  * what is written there.
  */
-export const nameInMail = (name: string): string => (/[/@]|\.\S/.test(name) ? '' : name)
+export const toSafeRecipientName = (name: string): string => (/[/@]|\.\S/.test(name) ? '' : name)
 
 /** A mail in words, as plain text and as HTML. */
-export function writeLetter(
+export function renderMail(
   { kind, language, accountId, queuedAt }: Pick<MailRow, 'kind' | 'language' | 'accountId' | 'queuedAt'>,
-  { name, site, link }: Facts
-): Letter {
-  const t = translator(language)
+  { name, site, link }: MailContext
+): RenderedMail {
+  const t = getTranslatorForLanguage(language)
   const params = { time: formatDateTime(language, new Date(queuedAt)), account: accountId }
-  const called = nameInMail(name)
+  const safeName = toSafeRecipientName(name)
   const subject = t(`mail.${kind}.subject`)
-  const hello = called === '' ? t('mail.helloYou') : t('mail.hello', { name: called })
-  const before = [hello, t(`mail.${kind}.text`, params)]
+  const greeting = safeName === '' ? t('mail.helloYou') : t('mail.hello', { name: safeName })
+  const before = [greeting, t(`mail.${kind}.text`, params)]
   const after = [t(`mail.${kind}.after`, params), t('mail.from', { site })]
   const button = link !== undefined && kind !== 'formerEmail' ? { link, label: t(`mail.${kind}.button`) } : undefined
   const paragraph = (text: string) => `<p>${escapeHtml(text)}</p>`
@@ -45,7 +45,7 @@ export function writeLetter(
       '<body style="font:16px/1.5 sans-serif;max-width:34em;margin:0 auto;padding:16px">',
       ...before.map(paragraph),
       ...(button
-        ? [`<p><a href="${escapeHtml(button.link)}" style="${BUTTON}">${escapeHtml(button.label)}</a></p>`]
+        ? [`<p><a href="${escapeHtml(button.link)}" style="${BUTTON_STYLE}">${escapeHtml(button.label)}</a></p>`]
         : []),
       ...after.map(paragraph),
       '</body></html>\n'
@@ -53,7 +53,7 @@ export function writeLetter(
   }
 }
 
-const BUTTON =
+const BUTTON_STYLE =
   'display:inline-block;padding:12px 20px;border-radius:6px;background:#1f4fa3;color:#ffffff;text-decoration:none'
 
 const ENTITIES: Readonly<Record<string, string>> = {
@@ -63,4 +63,4 @@ const ENTITIES: Readonly<Record<string, string>> = {
   '"': '&quot;',
   "'": '&#39;'
 }
-const escapeHtml = (text: string): string => text.replace(/[&<>"']/g, sign => ENTITIES[sign] ?? sign)
+const escapeHtml = (text: string): string => text.replace(/[&<>"']/g, character => ENTITIES[character] ?? character)

@@ -1,7 +1,7 @@
-import type { Texts } from '../i18n/catalogue.ts'
+import type { Translations } from '../i18n/catalogue.ts'
 import type { mail as pt } from './texts.pt.ts'
 
-export const mail: Texts<typeof pt> = {
+export const mail: Translations<typeof pt> = {
   'mail.hello': 'Hello {name},',
   'mail.helloYou': 'Hello,',
   'mail.from': 'Sent by carrinho, the shopping list at {site}.',

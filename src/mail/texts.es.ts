@@ -1,7 +1,7 @@
-import type { Texts } from '../i18n/catalogue.ts'
+import type { Translations } from '../i18n/catalogue.ts'
 import type { mail as pt } from './texts.pt.ts'
 
-export const mail: Texts<typeof pt> = {
+export const mail: Translations<typeof pt> = {
   'mail.hello': 'Hola, {name}:',
   'mail.helloYou': 'Hola:',
   'mail.from': 'Enviado por carrinho, la lista de la compra en {site}.',

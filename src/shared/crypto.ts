@@ -1,7 +1,7 @@
 import { hash, hkdfSync, randomBytes, randomUUID } from 'node:crypto'
 
 /** SHA-256 of the parts, told apart from each other, as 43 characters. */
-export function digest(...parts: (string | number)[]): string {
+export function computeDigest(...parts: (string | number)[]): string {
   let text = String(parts[0])
   if (parts.length > 1) {
     text = ''
@@ -11,10 +11,11 @@ export function digest(...parts: (string | number)[]): string {
 }
 
 /** A unique key of 22 characters, as every form has one. It is made from a UUID because Node buffers the randomness for those. */
-export const newKey = (): string => Buffer.from(randomUUID().replaceAll('-', ''), 'hex').toString('base64url')
+export const generateUniqueKey = (): string =>
+  Buffer.from(randomUUID().replaceAll('-', ''), 'hex').toString('base64url')
 
 /** A secret, such as that of a link: 128 random bits as 22 characters. A UUID has only 122. */
-export const newSecret = (): string => randomBytes(16).toString('base64url')
+export const generateSecret = (): string => randomBytes(16).toString('base64url')
 
 /**
  * Derives a secret from each of the site's secrets, the current one first. A repeated request can so be shown the same secret

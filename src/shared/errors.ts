@@ -1,4 +1,4 @@
-import type { MessageKey, Params } from '../i18n/index.ts'
+import type { MessageKey, MessageParams } from '../i18n/index.ts'
 
 /** What an error's page says: catalogue keys `<page>.title` and `<page>.text`. */
 type ErrorPage =
@@ -38,13 +38,17 @@ export class AppError extends Error {
   /** Extra headers of the response. */
   readonly headers: Readonly<Record<string, string>>
   /** Values for the placeholders in its page's text. */
-  readonly params: Params
+  readonly params: MessageParams
 
   constructor(
     code: string,
     statusCode: number,
     page: ErrorPage,
-    options: ErrorOptions & { retryAfterSeconds?: number; headers?: Record<string, string>; params?: Params } = {}
+    options: ErrorOptions & {
+      retryAfterSeconds?: number
+      headers?: Record<string, string>
+      params?: MessageParams
+    } = {}
   ) {
     super(code, options)
     this.name = 'AppError'
@@ -66,83 +70,85 @@ export class AppError extends Error {
 }
 
 /** The database did not answer within the request's deadline. Nothing that was acknowledged is affected. */
-export const databaseUnavailable = (cause?: unknown) =>
+export const databaseUnavailableError = (cause?: unknown) =>
   new AppError('database_unavailable', 503, 'unavailable', { cause, retryAfterSeconds: 2 })
 
 /** No database node has room for what was to be written. What was acknowledged is there, and can be read. */
-export const storageFull = (cause?: unknown) =>
+export const storageFullError = (cause?: unknown) =>
   new AppError('storage_full', 503, 'full', { cause, retryAfterSeconds: 10 })
 
 /** The account has written as much history as it may in a day. Nothing was done, and the request may be repeated. */
-export const historyLimitReached = (retryAfterSeconds: number) =>
+export const historyLimitError = (retryAfterSeconds: number) =>
   new AppError('history_limit', 429, 'historyFull', {
     retryAfterSeconds,
     params: { count: Math.ceil(retryAfterSeconds / 3600) }
   })
 
 /** No database node takes writes. What was acknowledged is there, and can be read. */
-export const databaseReadOnly = (cause?: unknown) =>
+export const databaseReadOnlyError = (cause?: unknown) =>
   new AppError('database_read_only', 503, 'readOnly', { cause, retryAfterSeconds: 5 })
 
 /**
  * This server has lost the database and a sibling has not, so the balancer should repeat the request there. The status is 504 because a
  * balancer that repeated every 503 would also do so when all servers have lost the database.
  */
-export const databaseElsewhere = (server: string) =>
+export const retryOnPeerError = (server: string) =>
   new AppError('database_elsewhere', 504, 'unavailable', {
     retryAfterSeconds: 1,
     headers: { 'x-carrinho-elsewhere': server }
   })
 
 /** Whoever asked has hung up: nobody reads this. */
-export const clientLeft = () => new AppError('client_left', 499, 'badRequest')
+export const clientDisconnectedError = () => new AppError('client_left', 499, 'badRequest')
 
 /** The folder of pictures does not answer, or is not there. Nothing else waits for it. */
-export const picturesAway = (cause?: unknown) =>
+export const picturesUnavailableError = (cause?: unknown) =>
   new AppError('pictures_away', 503, 'picturesAway', { cause, retryAfterSeconds: 5 })
 
 /** This site keeps no pictures. */
-export const picturesOff = () => new AppError('pictures_off', 503, 'picturesAway', { retryAfterSeconds: 3600 })
+export const picturesDisabledError = () =>
+  new AppError('pictures_off', 503, 'picturesAway', { retryAfterSeconds: 3600 })
 
 /** More password checks are waiting than the deadline lets us finish. */
-export const tooBusy = () => new AppError('busy', 503, 'busy', { retryAfterSeconds: 5 })
+export const serverBusyError = () => new AppError('busy', 503, 'busy', { retryAfterSeconds: 5 })
 
-export const csrfExpired = () => new AppError('csrf', 403, 'csrf.expired')
+export const csrfExpiredError = () => new AppError('csrf', 403, 'csrf.expired')
 /** No cookie came at all: the browser keeps none, or has forgotten them since the form was made. One request does not tell which. */
-export const cookiesNeeded = () => new AppError('csrf', 403, 'csrf.cookies')
-export const foreignOrigin = () => new AppError('csrf', 403, 'csrf.origin')
-export const badRequest = (code = 'bad_request') => new AppError(code, 400, 'badRequest')
-export const unsupportedMedia = () => new AppError('unsupported_media_type', 415, 'unsupportedMedia')
+export const cookiesRequiredError = () => new AppError('csrf', 403, 'csrf.cookies')
+export const crossSiteRequestError = () => new AppError('csrf', 403, 'csrf.origin')
+export const badRequestError = (code = 'bad_request') => new AppError(code, 400, 'badRequest')
+export const unsupportedMediaTypeError = () => new AppError('unsupported_media_type', 415, 'unsupportedMedia')
 /** What was sent is text in another encoding, or none at all. */
-export const notUtf8 = () => new AppError('not_utf8', 400, 'notUtf8')
-export const notFound = () => new AppError('not_found', 404, 'notFound')
+export const invalidUtf8Error = () => new AppError('not_utf8', 400, 'notUtf8')
+export const notFoundError = () => new AppError('not_found', 404, 'notFound')
 /** For the owner of a list, who can restore it if it was deleted. */
-export const listGone = () => new AppError('not_found', 404, 'listGone')
+export const ownListNotFoundError = () => new AppError('not_found', 404, 'listGone')
 /** For everybody else. It does not reveal whether the list exists. */
-export const listClosed = () => new AppError('not_found', 404, 'listClosed')
-export const itemGone = () => new AppError('not_found', 404, 'itemGone')
-export const nothingToUndo = () => new AppError('not_found', 404, 'nothingToUndo')
+export const listNotAccessibleError = () => new AppError('not_found', 404, 'listClosed')
+export const itemNotFoundError = () => new AppError('not_found', 404, 'itemGone')
+export const nothingToUndoError = () => new AppError('not_found', 404, 'nothingToUndo')
 /** A member's role does not allow this. The page names the list's `owner`, who can change that. */
-export const notAllowed = (owner: string) => new AppError('not_allowed', 403, 'notAllowed', { params: { owner } })
+export const insufficientRoleError = (owner: string) =>
+  new AppError('not_allowed', 403, 'notAllowed', { params: { owner } })
 /** The same to a guest, who is told nobody's name. */
-export const linkReads = () => new AppError('not_allowed', 403, 'linkReads')
+export const guestLinkReadOnlyError = () => new AppError('not_allowed', 403, 'linkReads')
 /** A guest's link that was revoked, or is past its end. */
-export const linkClosed = () => new AppError('link_closed', 410, 'linkClosed')
-export const methodNotAllowed = () => new AppError('method_not_allowed', 405, 'methodNotAllowed')
+export const guestLinkExpiredError = () => new AppError('link_closed', 410, 'linkClosed')
+export const methodNotAllowedError = () => new AppError('method_not_allowed', 405, 'methodNotAllowed')
 
 /** All that is wrong with the configuration, a line a mistake. */
 export class ConfigError extends Error {
-  readonly mistakes: string[]
+  readonly problems: string[]
 
-  constructor(mistakes: string[]) {
-    super(mistakes.join('\n'))
+  constructor(problems: string[]) {
+    super(problems.join('\n'))
     this.name = 'ConfigError'
-    this.mistakes = mistakes
+    this.problems = problems
   }
 }
 
 /** A command's refusal with its exit code: 1 for what did not work, 2 for what was asked wrongly. */
-export class Refusal extends Error {
+export class CliError extends Error {
   readonly exitCode: number
 
   constructor(message: string, exitCode = 1) {

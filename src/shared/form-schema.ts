@@ -1,18 +1,30 @@
 import { Ajv, type ErrorObject, type ValidateFunction } from 'ajv'
 import Type, { type Static, type TObject, type TProperties, type TSchema } from 'typebox'
 import type { MessageKey } from '../i18n/index.ts'
-import { digest } from './crypto.ts'
-import { type Field, type FieldError, fail } from './field-error.ts'
-import { CONTROL, hasControl, isFarLonger, isVisible, MAX_TEXT, withoutUnseen } from './text.ts'
+import { computeDigest } from './crypto.ts'
+import { type FieldError, type FieldResult, failField } from './field-error.ts'
+import {
+  CONTROL_CHARACTER_CLASS,
+  hasControlCharacters,
+  hasVisibleCharacters,
+  isFarLongerThan,
+  MAX_TEXT_LENGTH,
+  stripInvisible
+} from './text.ts'
 
 export type FieldErrors<F extends string = string> = Partial<Record<F, FieldError>>
 
-export type Checked<V, F extends string = string> = { ok: true; value: V } | { ok: false; errors: FieldErrors<F> }
+export type ValidationResult<V, F extends string = string> =
+  | { ok: true; value: V }
+  | { ok: false; errors: FieldErrors<F> }
 
 /** A form's fields as they arrived: absent, a text, a number from JSON, a list where one was sent twice, … */
 export type RawForm = Record<string, unknown>
 
-export function gather<V, F extends string>(fields: Record<F, Field<unknown>>, value: () => V): Checked<V, F> {
+export function combineFieldResults<V, F extends string>(
+  fields: Record<F, FieldResult<unknown>>,
+  value: () => V
+): ValidationResult<V, F> {
   const errors: FieldErrors<F> = {}
   let ok = true
   for (const name in fields) {
@@ -25,13 +37,13 @@ export function gather<V, F extends string>(fields: Record<F, Field<unknown>>, v
 }
 
 /** A field as it was typed, to be shown again. */
-export const typed = (form: RawForm, name: string): string => {
+export const rawValue = (form: RawForm, name: string): string => {
   const value = form[name]
   return typeof value === 'string' || typeof value === 'number' ? String(value) : ''
 }
 
 /** What a property carries besides the keywords of JSON Schema. */
-interface Notes {
+interface FieldMetadata {
   label: MessageKey
   /** Its name in forms, where that is not the property's. */
   field?: string
@@ -40,33 +52,44 @@ interface Notes {
 }
 
 /** Adds the notes to a schema and keeps them in its type, which TypeBox's own options would not. */
-const noted = <S extends TSchema, N extends Notes>(schema: S, notes: N): S & N => Object.assign(schema, notes)
+const withMetadata = <S extends TSchema, N extends FieldMetadata>(schema: S, metadata: N): S & N =>
+  Object.assign(schema, metadata)
 
 /** One line that has to be filled in. */
-export const line = (notes: Notes & { maxLength?: number }) =>
-  noted(Type.String({ minLength: 1, pattern: `^[^${CONTROL}]*$` }), { maxLength: MAX_TEXT, ...notes })
+export const textField = (metadata: FieldMetadata & { maxLength?: number }) =>
+  withMetadata(Type.String({ minLength: 1, pattern: `^[^${CONTROL_CHARACTER_CLASS}]*$` }), {
+    maxLength: MAX_TEXT_LENGTH,
+    ...metadata
+  })
 
 /** One line that may be left empty. */
-export const optionalLine = (notes: Notes & { maxLength?: number }) =>
-  noted(Type.String({ pattern: `^[^${CONTROL}]*$`, default: '' }), { maxLength: MAX_TEXT, ...notes })
+export const optionalTextField = (metadata: FieldMetadata & { maxLength?: number }) =>
+  withMetadata(Type.String({ pattern: `^[^${CONTROL_CHARACTER_CLASS}]*$`, default: '' }), {
+    maxLength: MAX_TEXT_LENGTH,
+    ...metadata
+  })
 
 /** Lines that may be left empty. */
-export const lines = (notes: Notes & { maxLength: number }) =>
-  noted(Type.String({ pattern: `^(?:[^${CONTROL}]|\\n)*$`, default: '' }), { multiline: true, ...notes })
+export const multilineField = (metadata: FieldMetadata & { maxLength: number }) =>
+  withMetadata(Type.String({ pattern: `^(?:[^${CONTROL_CHARACTER_CLASS}]|\\n)*$`, default: '' }), {
+    multiline: true,
+    ...metadata
+  })
 
 /** A whole number. `wrong` is the message for any other value, and gets `min` and `max`. */
-export const whole = (notes: Notes & { minimum: number; maximum: number; wrong: MessageKey }) =>
-  noted(Type.Integer(), notes)
+export const integerField = (metadata: FieldMetadata & { minimum: number; maximum: number; errorKey: MessageKey }) =>
+  withMetadata(Type.Integer(), metadata)
 
 /** Text with rules of its own, which the schema's owner checks. */
-export const ownText = (notes: Notes & { maxLength?: number; multiline?: boolean }) => noted(Type.String(), notes)
+export const customTextField = (metadata: FieldMetadata & { maxLength?: number; multiline?: boolean }) =>
+  withMetadata(Type.String(), metadata)
 
 /** A whole number with rules of its own, which the schema's owner checks. */
-export const ownWhole = (notes: Notes) => noted(Type.Integer(), notes)
+export const customIntegerField = (metadata: FieldMetadata) => withMetadata(Type.Integer(), metadata)
 
 /** Text with rules of its own that is never shown again. */
-export const secret = (notes: Notes & { minLength?: number; maxLength?: number }) =>
-  noted(Type.String(), { secret: true, ...notes })
+export const secretField = (metadata: FieldMetadata & { minLength?: number; maxLength?: number }) =>
+  withMetadata(Type.String(), { secret: true, ...metadata })
 
 /** A field of a form, as pages show it. */
 export interface FormField {
@@ -88,21 +111,21 @@ export interface AnyForm {
   /** The names that may be sent any number of times, as checkboxes are. */
   readonly repeated?: readonly string[]
   /** For a form sent after its session ended: what to keep through the login, besides its fields. */
-  readonly afterLogin?: (raw: RawForm) => AfterLogin
+  readonly afterLogin?: (raw: RawForm) => CarriedFormState
 }
 
-export interface AfterLogin {
+export interface CarriedFormState {
   /** Further inputs to fill in again after the login. */
-  typed?: readonly { name: string; value: string }[]
+  inputs?: readonly { name: string; value: string }[]
   /** The page, below the form's own, that asks whether to save the ticks that were sent. */
   ticks?: { path: string; query: Record<string, string> } | undefined
 }
 
-export interface Form<P extends TProperties> extends AnyForm {
+export interface FormDefinition<P extends TProperties> extends AnyForm {
   readonly fields: Readonly<Record<keyof P & string, FormField>>
   /** Its fields as they were typed, by their names. */
-  typed(raw: RawForm): Record<string, string>
-  check(raw: RawForm): Checked<Static<TObject<P>>>
+  rawValues(raw: RawForm): Record<string, string>
+  check(raw: RawForm): ValidationResult<Static<TObject<P>>>
   /** A hash of all values, which tells a repeated request from a different one under the same key. */
   digest(value: Static<TObject<P>>): string
   /** The same values under the names that the older JSON has for them. */
@@ -110,7 +133,7 @@ export interface Form<P extends TProperties> extends AnyForm {
 }
 
 /** The part of a property's schema that this file reads. */
-interface Property extends Notes {
+interface FieldProperty extends FieldMetadata {
   type: 'string' | 'integer'
   default?: unknown
   minLength?: number
@@ -119,43 +142,43 @@ interface Property extends Notes {
   maximum?: number
   multiline?: boolean
   secret?: boolean
-  wrong?: MessageKey
+  errorKey?: MessageKey
 }
 
 /** A schema with notes, as `line`, `whole` and the other functions above make it. */
-export type Described = TSchema & Property
+export type FieldSchema = TSchema & FieldProperty
 
-type Check = (raw: unknown, form: RawForm) => Field<unknown>
+type FieldValidator = (raw: unknown, form: RawForm) => FieldResult<unknown>
 
 const ajv = new Ajv({ allErrors: true, strict: false })
 
 interface FormOptions<V> {
   hidden?: readonly string[]
   /** Fields with rules of their own, which may look at the others. */
-  own?: { [K in keyof V]?: (raw: unknown, form: RawForm) => Field<V[K]> }
+  validators?: { [K in keyof V]?: (raw: unknown, form: RawForm) => FieldResult<V[K]> }
 }
 
 /** Derives a form from a schema: the fields' names, limits and error messages. */
-export function formOf<P extends Record<string, Described>>(
+export function defineForm<P extends Record<string, FieldSchema>>(
   schema: TObject<P>,
-  { hidden = [], own = {} }: FormOptions<Static<TObject<P>>> = {}
-): Form<P> {
+  { hidden = [], validators = {} }: FormOptions<Static<TObject<P>>> = {}
+): FormDefinition<P> {
   type Value = Static<TObject<P>>
-  const ownChecks = own as Record<string, Check | undefined>
-  const properties = Object.entries<Described>(schema.properties).map(([key, property]) => {
+  const customValidators = validators as Record<string, FieldValidator | undefined>
+  const properties = Object.entries<FieldSchema>(schema.properties).map(([key, property]) => {
     const name = property.field ?? key
-    const check = ownChecks[key] ?? checker(property, ajv.compile<unknown>(property))
-    return { key, name, property, check: lengthFirst(property, check) }
+    const check = customValidators[key] ?? createValidator(property, ajv.compile<unknown>(property))
+    return { key, name, property, check: withLengthGuard(property, check) }
   })
   const required = properties.filter(({ property }) => property.default === undefined)
   const optional = properties.filter(({ property }) => property.default !== undefined)
-  const fields = Object.fromEntries(properties.map(({ key, name, property }) => [key, fieldOf(name, property)]))
+  const fields = Object.fromEntries(properties.map(({ key, name, property }) => [key, toFormField(name, property)]))
 
   return {
     fields: fields as Record<keyof P & string, FormField>,
     hidden,
 
-    typed: raw => Object.fromEntries(properties.map(({ name }) => [name, typed(raw, name)])),
+    rawValues: raw => Object.fromEntries(properties.map(({ name }) => [name, rawValue(raw, name)])),
 
     check(raw) {
       const errors: FieldErrors = {}
@@ -170,9 +193,12 @@ export function formOf<P extends Record<string, Described>>(
 
     // What was left empty is left out: the digest of a form stays what it was when a release adds a field.
     digest(value) {
-      const of = value as Record<string, string | number>
-      const given = optional.filter(({ key, property }) => of[key] !== property.default)
-      return digest(...required.map(({ key }) => of[key] ?? ''), ...given.flatMap(({ key }) => [key, of[key] ?? '']))
+      const values = value as Record<string, string | number>
+      const filled = optional.filter(({ key, property }) => values[key] !== property.default)
+      return computeDigest(
+        ...required.map(({ key }) => values[key] ?? ''),
+        ...filled.flatMap(({ key }) => [key, values[key] ?? ''])
+      )
     },
 
     toJson: value =>
@@ -182,7 +208,7 @@ export function formOf<P extends Record<string, Described>>(
   }
 }
 
-function fieldOf(name: string, property: Property): FormField {
+function toFormField(name: string, property: FieldProperty): FormField {
   const { label, minimum, maximum, minLength, maxLength } = property
   const limits = property.default === undefined ? ['required'] : []
   if (maximum !== undefined) limits.push(`data-max="${maximum}"`)
@@ -198,57 +224,60 @@ function fieldOf(name: string, property: Property): FormField {
   }
 }
 
-const lengthFirst =
-  ({ maxLength, secret }: Property, check: Check): Check =>
+const withLengthGuard =
+  ({ maxLength, secret }: FieldProperty, check: FieldValidator): FieldValidator =>
   (raw, form) =>
-    typeof raw === 'string' && maxLength !== undefined && !secret && isFarLonger(raw, maxLength)
-      ? fail('field.tooLong', { max: maxLength })
+    typeof raw === 'string' && maxLength !== undefined && !secret && isFarLongerThan(raw, maxLength)
+      ? failField('field.tooLong', { max: maxLength })
       : check(raw, form)
 
 /** Reads a field as it arrives and holds it against its schema. */
-function checker(property: Property, validate: ValidateFunction): Check {
-  const read = property.type === 'integer' ? readWhole : property.multiline ? readLines : readLine
+function createValidator(property: FieldProperty, validate: ValidateFunction): FieldValidator {
+  const parse = property.type === 'integer' ? parseInteger : property.multiline ? parseMultiline : parseLine
   return raw => {
-    if (Array.isArray(raw)) return fail('field.repeated')
+    if (Array.isArray(raw)) return failField('field.repeated')
     if (raw === undefined || raw === null) {
-      return property.default === undefined ? fail('field.required') : { value: property.default }
+      return property.default === undefined ? failField('field.required') : { value: property.default }
     }
-    const value = read(raw)
-    if (value === undefined) return fail(property.default === undefined ? 'field.required' : 'field.invalid')
-    return validate(value) ? { value } : explain(property, validate.errors ?? [])
+    const value = parse(raw)
+    if (value === undefined) return failField(property.default === undefined ? 'field.required' : 'field.invalid')
+    return validate(value) ? { value } : toFieldError(property, validate.errors ?? [])
   }
 }
 
-function explain({ minimum, maximum, maxLength, wrong }: Property, errors: ErrorObject[]): { error: FieldError } {
-  const broken = new Set(errors.map(({ keyword }) => keyword))
-  if (broken.has('pattern')) return fail('field.controlCharacters')
-  if (broken.has('minLength')) return fail('field.required')
-  if (broken.has('maxLength') && maxLength !== undefined) return fail('field.tooLong', { max: maxLength })
-  return minimum !== undefined && maximum !== undefined && wrong
-    ? fail(wrong, { min: minimum, max: maximum })
-    : fail('field.invalid')
+function toFieldError(
+  { minimum, maximum, maxLength, errorKey }: FieldProperty,
+  errors: ErrorObject[]
+): { error: FieldError } {
+  const failedKeywords = new Set(errors.map(({ keyword }) => keyword))
+  if (failedKeywords.has('pattern')) return failField('field.controlCharacters')
+  if (failedKeywords.has('minLength')) return failField('field.required')
+  if (failedKeywords.has('maxLength') && maxLength !== undefined) return failField('field.tooLong', { max: maxLength })
+  return minimum !== undefined && maximum !== undefined && errorKey
+    ? failField(errorKey, { min: minimum, max: maximum })
+    : failField('field.invalid')
 }
 
-function readLine(raw: unknown): string | undefined {
+function parseLine(raw: unknown): string | undefined {
   if (typeof raw !== 'string') return undefined
   // Left as it is, control characters around it included: they are refused.
-  if (hasControl(raw)) return raw
-  return isVisible(raw) ? withoutUnseen(raw).trim() : ''
+  if (hasControlCharacters(raw)) return raw
+  return hasVisibleCharacters(raw) ? stripInvisible(raw).trim() : ''
 }
 
-function readLines(raw: unknown): string | undefined {
+function parseMultiline(raw: unknown): string | undefined {
   if (typeof raw !== 'string') return undefined
-  const text = withoutUnseen(raw.replace(/\r\n?/g, '\n')).trim()
-  return isVisible(text) || hasControl(text) ? text : ''
+  const text = stripInvisible(raw.replace(/\r\n?/g, '\n')).trim()
+  return hasVisibleCharacters(text) || hasControlCharacters(text) ? text : ''
 }
 
 const MAX_DIGITS = 24
 
-function readWhole(raw: unknown): number | undefined {
+function parseInteger(raw: unknown): number | undefined {
   const text = typeof raw === 'number' ? String(raw) : raw
   if (typeof text !== 'string') return undefined
-  if (isFarLonger(text, MAX_DIGITS)) return Number.NaN
-  const digits = withoutUnseen(text).trim()
+  if (isFarLongerThan(text, MAX_DIGITS)) return Number.NaN
+  const digits = stripInvisible(text).trim()
   if (digits === '') return undefined
   return digits.length <= MAX_DIGITS && /^\d+$/.test(digits) ? Number(digits) : Number.NaN
 }

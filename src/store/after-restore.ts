@@ -1,6 +1,6 @@
-import { FEW_IDS, MAX_ID } from './adoption/inspection.ts'
-import type { Dialect, RunStatement } from './dialect.ts'
-import { findCounter } from './id-counters.ts'
+import { MAX_ROW_ID, MIN_FREE_IDS } from './adoption/inspection.ts'
+import type { Dialect, RawQueryRunner } from './dialect.ts'
+import { ID_COUNTER_FINDERS } from './id-counters.ts'
 
 const ID_COLUMNS = { clientes: 'id_cliente', lists: 'id', compras: 'id_compras' }
 
@@ -15,26 +15,30 @@ export interface RestoreReport {
  * The gap must exceed what was issued since the backup. It grows with the backup's age, so that a second restore of the same
  * backup also skips what was issued after the first, and it grows slowly, because ids have 32 bits.
  */
-export const gapFor = (ageMs: number): number => 1_000_000 + Math.ceil(10_000 * Math.sqrt(Math.max(0, ageMs) / 1000))
+export const computeRestoreGap = (ageMs: number): number =>
+  1_000_000 + Math.ceil(10_000 * Math.sqrt(Math.max(0, ageMs) / 1000))
 
 /**
  * Skips the ids and versions that a restored database may have issued after its backup, because browsers and API clients still
  * hold them. It can be repeated, and run again after an interruption. The schema must be up to date.
  */
-export function advanceCounters({ engine, migrator }: Dialect, say: (line: string) => void): Promise<RestoreReport> {
-  return migrator.exclusively(say, async run => {
-    const gap = gapFor(Date.now() - (await findLatestWrite(run)))
+export function advanceCountersAfterRestore(
+  { engine, migrator }: Dialect,
+  report: (line: string) => void
+): Promise<RestoreReport> {
+  return migrator.withMigrationLock(report, async run => {
+    const gap = computeRestoreGap(Date.now() - (await findLatestWrite(run)))
     const warnings: string[] = []
     for (const [table, column] of Object.entries(ID_COLUMNS)) {
-      const counter = await findCounter[engine](run, table, column)
+      const counter = await ID_COUNTER_FINDERS[engine](run, table, column)
       if (!counter) {
         warnings.push(`${table}.${column} has no AUTOINCREMENT, so its ids may be issued again`)
         continue
       }
       // Half of the remaining ids stay, apart from those without which `migrate` refuses a table.
-      const skipped = Math.min(gap, Math.floor((MAX_ID - FEW_IDS - counter.last) / 2))
+      const skipped = Math.min(gap, Math.floor((MAX_ROW_ID - MIN_FREE_IDS - counter.last) / 2))
       if (skipped < gap)
-        warnings.push(`${table}.${column} is close to its limit of ${MAX_ID}, and skipped only ${skipped} ids`)
+        warnings.push(`${table}.${column} is close to its limit of ${MAX_ROW_ID}, and skipped only ${skipped} ids`)
       if (skipped > 0) await counter.advanceTo(counter.last + skipped)
     }
     await createMissingFirstLists(run)
@@ -45,7 +49,7 @@ export function advanceCounters({ engine, migrator }: Dialect, say: (line: strin
 }
 
 /** Estimates the time of the backup. The first migration stands in where there is no change; later ones may be of this run. */
-async function findLatestWrite(run: RunStatement): Promise<number> {
+async function findLatestWrite(run: RawQueryRunner): Promise<number> {
   const [row] = await run(
     'select coalesce((select max(at) from changes), (select min(applied_at) from schema_migrations))'
   )
@@ -53,7 +57,7 @@ async function findLatestWrite(run: RunStatement): Promise<number> {
 }
 
 /** A first list gets its row with its first change, and would then count its versions from the start again. */
-const createMissingFirstLists = (run: RunStatement): Promise<unknown> =>
+const createMissingFirstLists = (run: RawQueryRunner): Promise<unknown> =>
   run(
     `insert into lists (owner_id, first_of, name, version, created_at)
      select id_cliente, id_cliente, '', 0, ${Date.now()} from clientes

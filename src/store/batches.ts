@@ -2,15 +2,16 @@ import { type SQL, sql } from 'drizzle-orm'
 import type { PgColumn } from 'drizzle-orm/pg-core'
 
 /** The most bytes that one statement reads, updates or deletes, unless a single row is larger. */
-export const BATCH_BYTES = 2 * 1024 * 1024
+export const MAX_BATCH_BYTES = 2 * 1024 * 1024
 
 const FIRST_PROBE_ROWS = 8
 const PROBE_GROWTH = 4
 
 /** The size of a text column in bytes; 0 for null. */
-export const byteLength = (column: PgColumn): SQL<number> => sql`coalesce(octet_length(${column}), 0)`.mapWith(Number)
+export const byteLengthSql = (column: PgColumn): SQL<number> =>
+  sql`coalesce(octet_length(${column}), 0)`.mapWith(Number)
 
-export interface Batch<Row> {
+export interface RowBatch<Row> {
   rows: Row[]
   /** Whether more rows follow. */
   hasMore: boolean
@@ -20,18 +21,18 @@ export interface Batch<Row> {
  * Finds the leading rows of a query that fit into BATCH_BYTES: at least one, and at most `maxRows`. `probe` selects keys and sizes
  * only. It starts with a few rows, because MariaDB reads a whole value to measure it.
  */
-export async function findBatch<Row extends { bytes: number }>(
+export async function selectSizeLimitedBatch<Row extends { bytes: number }>(
   probe: (limit: number) => PromiseLike<Row[]>,
   maxRows: number
-): Promise<Batch<Row>> {
-  for (let wanted = FIRST_PROBE_ROWS; ; wanted *= PROBE_GROWTH) {
-    const limit = Math.min(wanted, maxRows + 1)
+): Promise<RowBatch<Row>> {
+  for (let probeSize = FIRST_PROBE_ROWS; ; probeSize *= PROBE_GROWTH) {
+    const limit = Math.min(probeSize, maxRows + 1)
     const found = await probe(limit)
     const rows: Row[] = []
     let bytes = 0
     for (const row of found) {
       bytes += row.bytes
-      if (rows.length === maxRows || (rows.length > 0 && bytes > BATCH_BYTES)) return { rows, hasMore: true }
+      if (rows.length === maxRows || (rows.length > 0 && bytes > MAX_BATCH_BYTES)) return { rows, hasMore: true }
       rows.push(row)
     }
     if (found.length < limit) return { rows, hasMore: false }

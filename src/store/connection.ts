@@ -1,18 +1,18 @@
-import type { Connection as Pooled } from './pool/types.ts'
+import type { PoolConnection as Pooled } from './pool/types.ts'
 
 /** A connection to a database node, in the pool's keeping. */
-export interface Connection extends Pooled {
+export interface DbConnection extends Pooled {
   readonly role: string
   /** Its reads see what was acknowledged before, on whichever node: they wait for that, or stay on the primary. */
-  readonly isCausal: boolean
+  readonly hasCausalReads: boolean
   /** @throws the driver's error, or StatementTimeout after `timeoutMs`; the connection is then destroyed */
-  run(sql: string, params: unknown[], timeoutMs: number, options?: RunOptions): Promise<Answer>
+  run(sql: string, params: unknown[], timeoutMs: number, options?: StatementOptions): Promise<QueryResult>
   /** Asks the node who it is. @throws like `run` */
-  describe(timeoutMs: number): Promise<NodeInfo>
+  fetchNodeInfo(timeoutMs: number): Promise<DbNodeInfo>
 }
 
 /** What is known of the connection as a statement is run. */
-export interface RunOptions {
+export interface StatementOptions {
   /** The node has caught up with what was acknowledged before: a read need not wait for it. */
   isCaughtUp?: boolean
   /** A transaction is open on it, or begins with this statement. */
@@ -20,7 +20,7 @@ export interface RunOptions {
 }
 
 /** Rows as arrays in the order of the columns; for a write, how many rows it touched. */
-export interface Answer {
+export interface QueryResult {
   rows: unknown[][]
   affectedRows: number
   /** MariaDB's alone: the number that it gave to a new row. */
@@ -28,7 +28,7 @@ export interface Answer {
 }
 
 /** The node that answered, as `status` shows it. */
-export interface NodeInfo {
+export interface DbNodeInfo {
   node: string
   /** `primary` takes writes (every Galera node does), `standby` does not. */
   role: string

@@ -1,19 +1,19 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { databaseReadOnly, databaseUnavailable, storageFull } from '../shared/errors.ts'
-import type { Answer } from './connection.ts'
+import { databaseReadOnlyError, databaseUnavailableError, storageFullError } from '../shared/errors.ts'
+import type { QueryResult } from './connection.ts'
 import { Db, Transaction } from './db.ts'
 import type { Dialect, UniqueKey } from './dialect.ts'
-import { failureName } from './errors.ts'
+import { getErrorLabel } from './errors.ts'
 import type { StoreEvents } from './events.ts'
 import type { QueryContext } from './query-context.ts'
 
 export type { Db } from './db.ts'
 
-const FIRST_WAIT_MS = 15
-const LONGEST_WAIT_MS = 100
+const INITIAL_BACKOFF_MS = 15
+const MAX_BACKOFF_MS = 100
 /** How long a node with room is looked for: some ten tries, each of which a balancer may lead to another node. */
-const ELSEWHERE_MS = 1500
-const LAST_TRY_MS = 250
+const STORAGE_FULL_RETRY_MS = 1500
+const LAST_ATTEMPT_MARGIN_MS = 250
 
 /**
  * What one request, command or job does in the database: its deadline, what it has cost, and the ways to run statements under them. It is
@@ -26,39 +26,39 @@ export class DbSession extends Db implements QueryContext {
   roundTrips = 0
   node: string | undefined
   caughtUpNode: string | undefined
-  mayLag = false
+  allowStaleReads = false
   readonly #dialect: Dialect
   readonly #events: StoreEvents
-  readonly #limitMs: number
-  readonly #writableWithinMs: number
+  readonly #timeoutMs: number
+  readonly #readOnlyRetryMs: number
   #deadline: number
   /** Why nobody waits for it any more. */
-  #givenUp: Error | undefined
+  #abortReason: Error | undefined
   /** The `reject` of each call in flight, for `giveUp`. */
-  readonly #waiting = new Set<(reason: Error) => void>()
+  readonly #pendingRejects = new Set<(reason: Error) => void>()
 
   /** @param writableWithinMs how long a node that takes writes is looked for, where one said that it does not */
   constructor(
     dialect: Dialect,
     events: StoreEvents,
-    limitMs: number,
+    timeoutMs: number,
     requestId?: string,
     job?: string,
-    writableWithinMs = limitMs
+    readOnlyRetryMs = timeoutMs
   ) {
     super(dialect.flavor)
     this.#dialect = dialect
     this.#events = events
-    this.#limitMs = limitMs
-    this.#writableWithinMs = writableWithinMs
-    this.#deadline = performance.now() + limitMs
+    this.#timeoutMs = timeoutMs
+    this.#readOnlyRetryMs = readOnlyRetryMs
+    this.#deadline = performance.now() + timeoutMs
     this.requestId = requestId
     this.job = job
   }
 
   /** A new session for the same request, with a deadline of its own: for the next part of a download to a slow client. */
-  next(limitMs: number): DbSession {
-    return new DbSession(this.#dialect, this.#events, limitMs, this.requestId, this.job, this.#writableWithinMs)
+  withNewDeadline(timeoutMs: number): DbSession {
+    return new DbSession(this.#dialect, this.#events, timeoutMs, this.requestId, this.job, this.#readOnlyRetryMs)
   }
 
   get deadline(): number {
@@ -66,34 +66,34 @@ export class DbSession extends Db implements QueryContext {
   }
 
   /** Restarts the deadline, so that the time taken to receive or parse a request does not count. */
-  renew(): void {
-    if (!this.#givenUp) this.#deadline = performance.now() + this.#limitMs
+  resetDeadline(): void {
+    if (!this.#abortReason) this.#deadline = performance.now() + this.#timeoutMs
   }
 
   /**
    * Nobody waits for it any more: whatever it is doing on the database fails with `reason` now. What was sent already may
    * still take effect there.
    */
-  giveUp(reason: Error): void {
-    this.#givenUp ??= reason
+  abort(reason: Error): void {
+    this.#abortReason ??= reason
     this.#deadline = Math.min(this.#deadline, performance.now())
-    for (const fail of this.#waiting) fail(reason)
+    for (const reject of this.#pendingRejects) reject(reason)
   }
 
   /** Makes the next read wait until it sees what others have committed since this session's first read. */
-  lookAfresh(): void {
+  requireFreshRead(): void {
     this.caughtUpNode = undefined
   }
 
   /** Runs one statement. A SELECT is retried until the deadline; a write only within `repeatable` or `once`. */
-  protected async run(sql: string, params: unknown[], isSelect: boolean): Promise<Answer> {
-    const unit = () => this.#unlessGivenUp(() => this.#dialect.run(this, sql, params, isSelect))
-    if (!isSelect) return unit()
+  protected async run(sql: string, params: unknown[], isSelect: boolean): Promise<QueryResult> {
+    const operation = () => this.#abortable(() => this.#dialect.run(this, sql, params, isSelect))
+    if (!isSelect) return operation()
     try {
-      return await unit()
+      return await operation()
     } catch (error) {
       // Fast path above: no state of retries is allocated until something failed.
-      return this.#again(error, true, false, unit)
+      return this.#retry(error, true, false, operation)
     }
   }
 
@@ -103,119 +103,121 @@ export class DbSession extends Db implements QueryContext {
    * @throws AppError database_unavailable when the deadline comes first, storage_full when no node has room,
    * database_read_only when none takes writes; otherwise the unit's own error
    */
-  async repeatable<R>(unit: (maybeDone: boolean) => Promise<R>): Promise<R> {
+  async withRetry<R>(operation: (maybeApplied: boolean) => Promise<R>): Promise<R> {
     try {
-      return await unit(false)
+      return await operation(false)
     } catch (error) {
-      return this.#again(error, true, true, unit)
+      return this.#retry(error, true, true, operation)
     }
   }
 
   /** As `repeatable`, for a unit that is not: it is run again only when it certainly did nothing. */
-  async once<R>(unit: () => Promise<R>): Promise<R> {
+  async retryIfNotApplied<R>(operation: () => Promise<R>): Promise<R> {
     try {
-      return await unit()
+      return await operation()
     } catch (error) {
-      return this.#again(error, false, true, unit)
+      return this.#retry(error, false, true, operation)
     }
   }
 
   /** @see Dialect.transaction */
-  transaction<R>(unit: (tx: Db) => Promise<R>): Promise<R> {
-    return this.#unlessGivenUp(() =>
-      this.#dialect.transaction(this, run => unit(new Transaction(this.#dialect.flavor, run)))
+  transaction<R>(operation: (tx: Db) => Promise<R>): Promise<R> {
+    return this.#abortable(() =>
+      this.#dialect.transaction(this, run => operation(new Transaction(this.#dialect.flavor, run)))
     )
   }
 
-  /** @see Dialect.settle. `repeatable` settles its own retries. @throws AppError database_unavailable */
-  async settle(): Promise<void> {
-    const unit = () => this.#unlessGivenUp(() => this.#dialect.settle(this))
+  /** @see Dialect.awaitDurability. `repeatable` settles its own retries. @throws AppError database_unavailable */
+  async awaitDurability(): Promise<void> {
+    const operation = () => this.#abortable(() => this.#dialect.awaitDurability(this))
     try {
-      await unit()
+      await operation()
     } catch (error) {
-      await this.#again(error, true, false, unit)
+      await this.#retry(error, true, false, operation)
     }
   }
 
   /** The node that answers right now. @see Dialect.ping */
   ping(timeoutMs: number): Promise<{ node: string; role: string }> {
-    return this.#unlessGivenUp(() => this.#dialect.ping(this, timeoutMs))
+    return this.#abortable(() => this.#dialect.ping(this, timeoutMs))
   }
 
   /** Whether the error is a violation of this unique key, or of any if none is given. */
   isDuplicate(error: unknown, key?: UniqueKey): boolean {
-    return this.#dialect.verdict(error) === 'duplicate' && (key === undefined || this.#dialect.broke(error, key))
+    return (
+      this.#dialect.classifyError(error) === 'duplicate' && (key === undefined || this.#dialect.violatesKey(error, key))
+    )
   }
 
-  #unlessGivenUp<R>(act: () => Promise<R>): Promise<R> {
-    if (this.#givenUp) return Promise.reject(this.#givenUp)
+  #abortable<R>(operation: () => Promise<R>): Promise<R> {
+    if (this.#abortReason) return Promise.reject(this.#abortReason)
     return new Promise((resolve, reject) => {
-      this.#waiting.add(reject)
-      act().then(
+      this.#pendingRejects.add(reject)
+      operation().then(
         result => {
-          this.#waiting.delete(reject)
+          this.#pendingRejects.delete(reject)
           resolve(result)
         },
         error => {
-          this.#waiting.delete(reject)
+          this.#pendingRejects.delete(reject)
           reject(error)
         }
       )
     })
   }
 
-  async #again<R>(
-    first: unknown,
-    repeatable: boolean,
+  async #retry<R>(
+    firstError: unknown,
+    isIdempotent: boolean,
     isWrite: boolean,
-    unit: (maybeDone: boolean) => Promise<R>
+    operation: (maybeApplied: boolean) => Promise<R>
   ): Promise<R> {
-    let maybeDone = false
-    let error = first
-    let elsewhereUntil: number | undefined
-    let closed: unknown
-    let writableUntil: number | undefined
-    for (let wait = FIRST_WAIT_MS; ; wait = Math.min(2 * wait, LONGEST_WAIT_MS)) {
-      if (this.#givenUp) throw this.#givenUp
-      const verdict = this.#dialect.verdict(error)
-      if (verdict === 'final' || verdict === 'duplicate') throw error
-      if (verdict === 'unknown' && !repeatable) throw databaseUnavailable(error)
-      maybeDone ||= verdict === 'unknown'
+    let maybeApplied = false
+    let error = firstError
+    let storageFullDeadline: number | undefined
+    let readOnlyError: unknown
+    let readOnlyDeadline: number | undefined
+    for (let backoffMs = INITIAL_BACKOFF_MS; ; backoffMs = Math.min(2 * backoffMs, MAX_BACKOFF_MS)) {
+      if (this.#abortReason) throw this.#abortReason
+      const errorClass = this.#dialect.classifyError(error)
+      if (errorClass === 'permanent' || errorClass === 'duplicate') throw error
+      if (errorClass === 'unknown' && !isIdempotent) throw databaseUnavailableError(error)
+      maybeApplied ||= errorClass === 'unknown'
       // Jitter, so that servers which failed together do not come back together.
-      const pause = wait * (0.5 + Math.random() / 2)
-      if (verdict === 'full') {
-        elsewhereUntil ??= Math.min(this.deadline, performance.now() + ELSEWHERE_MS)
+      const delayMs = backoffMs * (0.5 + Math.random() / 2)
+      if (errorClass === 'full') {
+        storageFullDeadline ??= Math.min(this.deadline, performance.now() + STORAGE_FULL_RETRY_MS)
         // The embedded database has no other node.
-        if (this.#dialect.engine === 'sqlite' || performance.now() + pause >= elsewhereUntil) {
-          this.#events.storageFull(failureName(error), this)
-          throw storageFull(error)
+        if (this.#dialect.engine === 'sqlite' || performance.now() + delayMs >= storageFullDeadline) {
+          this.#events.storageFull(getErrorLabel(error), this)
+          throw storageFullError(error)
         }
       }
-      if (verdict === 'readOnly') {
-        closed = error
+      if (errorClass === 'readOnly') {
+        readOnlyError = error
         // Leaves the last try time for its answer: one that is cut short would count as maybe done.
-        writableUntil ??= Math.min(this.deadline - LAST_TRY_MS, performance.now() + this.#writableWithinMs)
+        readOnlyDeadline ??= Math.min(this.deadline - LAST_ATTEMPT_MARGIN_MS, performance.now() + this.#readOnlyRetryMs)
       }
       // Once a try may have taken effect, "nothing was done" cannot be said.
-      if (writableUntil !== undefined && !maybeDone) {
-        if (this.#dialect.engine === 'sqlite' || performance.now() + pause >= writableUntil) {
-          this.#events.readOnly(failureName(closed), this)
-          throw databaseReadOnly(closed)
+      if (readOnlyDeadline !== undefined && !maybeApplied) {
+        if (this.#dialect.engine === 'sqlite' || performance.now() + delayMs >= readOnlyDeadline) {
+          this.#events.readOnly(getErrorLabel(readOnlyError), this)
+          throw databaseReadOnlyError(readOnlyError)
         }
       }
-      if (performance.now() + pause >= this.deadline) throw databaseUnavailable(error)
-      this.#events.retried(failureName(error), this)
-      await sleep(pause)
+      if (performance.now() + delayMs >= this.deadline) throw databaseUnavailableError(error)
+      this.#events.retried(getErrorLabel(error), this)
+      await sleep(delayMs)
       let result: R
       try {
-        result = await unit(maybeDone)
-      } catch (next) {
-        error = next
+        result = await operation(maybeApplied)
+      } catch (retryError) {
+        error = retryError
         continue
       }
-      if (maybeDone && isWrite) {
-        await this.settle()
-        this.#events.unknownResolved(this)
+      if (maybeApplied && isWrite) {
+        await this.awaitDurability()
+        this.#events.unknownOutcomeResolved(this)
       }
       return result
     }

@@ -1,18 +1,19 @@
-import type { Dialect, RunStatement } from './dialect.ts'
+import type { Dialect, RawQueryRunner } from './dialect.ts'
 
 /** The counter from which a table's ids are generated. */
-export interface Counter {
+export interface IdCounter {
   /** No id above this has been issued. */
   last: number
   advanceTo(last: number): Promise<unknown>
 }
 
-type FindCounter = (run: RunStatement, table: string, column: string) => Promise<Counter | undefined>
+type IdCounterFinder = (run: RawQueryRunner, table: string, column: string) => Promise<IdCounter | undefined>
 
-const readNumber = async (run: RunStatement, query: string): Promise<number> => Number((await run(query))[0]?.[0] ?? 0)
+const readNumber = async (run: RawQueryRunner, query: string): Promise<number> =>
+  Number((await run(query))[0]?.[0] ?? 0)
 
 /** The sequence of an identity or serial column, or the one that the column's default names. */
-const postgresSequenceOf = (table: string, column: string): string =>
+const buildSequenceNameQuery = (table: string, column: string): string =>
   `select coalesce(pg_get_serial_sequence('${table}', '${column}'), (
      select d.refobjid::regclass::text from pg_depend d
        join pg_attrdef ad on ad.oid = d.objid
@@ -24,7 +25,7 @@ const postgresSequenceOf = (table: string, column: string): string =>
  * Finds a table's counter, on each engine. Table and column names must be constants. Undefined for an adopted SQLite table
  * without AUTOINCREMENT.
  */
-export const findCounter: Record<Dialect['engine'], FindCounter> = {
+export const ID_COUNTER_FINDERS: Record<Dialect['engine'], IdCounterFinder> = {
   mysql: async (run, table) => ({
     last:
       (await readNumber(
@@ -35,7 +36,7 @@ export const findCounter: Record<Dialect['engine'], FindCounter> = {
   }),
 
   async postgres(run, table, column) {
-    const sequence = String((await run(postgresSequenceOf(table, column)))[0]?.[0])
+    const sequence = String((await run(buildSequenceNameQuery(table, column)))[0]?.[0])
     return {
       last: await readNumber(
         run,

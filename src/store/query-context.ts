@@ -1,7 +1,7 @@
-import type { Origin } from './events.ts'
+import type { EventOrigin } from './events.ts'
 
 /** A session as the drivers see it: they obey its deadline and add to its counters. */
-export interface QueryContext extends Origin {
+export interface QueryContext extends EventOrigin {
   /** `performance.now()` at which the session gives up. */
   readonly deadline: number
   /** Milliseconds spent waiting for the database, connections included. */
@@ -15,5 +15,5 @@ export interface QueryContext extends Origin {
    */
   caughtUpNode: string | undefined
   /** It may read what is a moment old, and waits for no node to catch up. */
-  mayLag?: boolean
+  allowStaleReads?: boolean
 }

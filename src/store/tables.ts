@@ -24,7 +24,7 @@ export const accounts = table('clientes', {
 })
 
 /** Stored as the password of an account that is being deleted. No password matches it. */
-export const LEAVING = '*deleted: carrinho takes away what is left'
+export const DELETED_ACCOUNT_MARKER = '*deleted: carrinho takes away what is left'
 
 /** The guide's `compras`. */
 export const items = table('compras', {
@@ -52,7 +52,7 @@ export const items = table('compras', {
 })
 
 /** The columns of an item that lists show and changes record, besides its quantity. */
-export const itemContent = {
+export const ITEM_CONTENT_COLUMNS = {
   uid: items.uid,
   type: items.type,
   unit: items.unit,
@@ -80,7 +80,7 @@ export const lists = table('lists', {
 })
 
 /** What somebody may do with a list: read it, write on it, or, as its owner, also share and remove it. */
-export type Role = 'owner' | 'writer' | 'reader'
+export type ListRole = 'owner' | 'writer' | 'reader'
 
 /** Who uses a list beside its owner. */
 export const members = table('list_members', {
@@ -90,7 +90,7 @@ export const members = table('list_members', {
   joinedAt: number('joined_at').notNull()
 })
 
-export type MemberRole = Exclude<Role, 'owner'>
+export type MemberRole = Exclude<ListRole, 'owner'>
 
 /** Links to a list: by which people are invited, or which show it to whoever has them. */
 export const invitations = table('invitations', {
@@ -160,7 +160,7 @@ export const historyUsage = table('history_usage', {
 })
 
 /** What each account bought, by its name folded: what is suggested to it. */
-export const remembered = table('remembered', {
+export const rememberedItems = table('remembered', {
   accountId: number('account_id').notNull(),
   folded: text('folded').notNull(),
   /** As it was last written. */
@@ -326,13 +326,13 @@ export const migrations = table('schema_migrations', {
 })
 
 /** What this application makes beside the guide's tables. */
-export const ownTables: readonly PgTable[] = [
+export const APP_TABLES: readonly PgTable[] = [
   lists,
   members,
   invitations,
   changes,
   historyUsage,
-  remembered,
+  rememberedItems,
   shopOrders,
   pictures,
   sessions,
@@ -347,111 +347,137 @@ export const ownTables: readonly PgTable[] = [
 ]
 
 /** A table whose rows belong to an account or a list: `of` names the owner, `key` the row. An index begins with these two columns. */
-export interface Belonging {
+export interface OwnedTable {
   /** What they are called in the copy that people take of their data. */
   name: string
   table: PgTable
-  of: PgColumn
-  key: PgColumn
+  ownerColumn: PgColumn
+  keyColumn: PgColumn
   /** Columns left out of that copy: secrets and internals. */
-  hidden: readonly string[]
+  excludedFromExport: readonly string[]
   /** A column that can have megabytes, so that rows are batched by its size. */
-  large?: PgColumn
+  largeColumn?: PgColumn
   /** The rows give access to an account or a list. */
-  opens?: true
+  grantsAccess?: true
 }
 
 /** The tables that are copied and deleted with an account. A new table with an account's rows belongs here. */
-export const ofAccount: readonly Belonging[] = [
-  { name: 'lists', table: lists, of: lists.ownerId, key: lists.id, hidden: ['ownerId'] },
+export const ACCOUNT_TABLES: readonly OwnedTable[] = [
+  { name: 'lists', table: lists, ownerColumn: lists.ownerId, keyColumn: lists.id, excludedFromExport: ['ownerId'] },
   {
     name: 'memberships',
     table: members,
-    of: members.accountId,
-    key: members.listId,
-    hidden: ['accountId'],
-    opens: true
+    ownerColumn: members.accountId,
+    keyColumn: members.listId,
+    excludedFromExport: ['accountId'],
+    grantsAccess: true
   },
-  { name: 'items', table: items, of: items.accountId, key: items.id, hidden: ['accountId'] },
+  { name: 'items', table: items, ownerColumn: items.accountId, keyColumn: items.id, excludedFromExport: ['accountId'] },
   {
     name: 'remembered',
-    table: remembered,
-    of: remembered.accountId,
-    key: remembered.folded,
-    hidden: ['accountId', 'folded', 'score']
+    table: rememberedItems,
+    ownerColumn: rememberedItems.accountId,
+    keyColumn: rememberedItems.folded,
+    excludedFromExport: ['accountId', 'folded', 'score']
   },
   {
     name: 'shopOrders',
     table: shopOrders,
-    of: shopOrders.accountId,
-    key: shopOrders.shop,
-    hidden: ['accountId', 'shop', 'version'],
-    large: shopOrders.trips
+    ownerColumn: shopOrders.accountId,
+    keyColumn: shopOrders.shop,
+    excludedFromExport: ['accountId', 'shop', 'version'],
+    largeColumn: shopOrders.trips
   },
-  { name: 'pictures', table: pictures, of: pictures.accountId, key: pictures.hash, hidden: ['accountId', 'addedBy'] },
+  {
+    name: 'pictures',
+    table: pictures,
+    ownerColumn: pictures.accountId,
+    keyColumn: pictures.hash,
+    excludedFromExport: ['accountId', 'addedBy']
+  },
   {
     name: 'historyUsage',
     table: historyUsage,
-    of: historyUsage.accountId,
-    key: historyUsage.id,
-    hidden: ['accountId', 'id']
+    ownerColumn: historyUsage.accountId,
+    keyColumn: historyUsage.id,
+    excludedFromExport: ['accountId', 'id']
   },
   {
     name: 'sessions',
     table: sessions,
-    of: sessions.accountId,
-    key: sessions.idHash,
-    hidden: ['accountId', 'idHash'],
-    opens: true
+    ownerColumn: sessions.accountId,
+    keyColumn: sessions.idHash,
+    excludedFromExport: ['accountId', 'idHash'],
+    grantsAccess: true
   },
   {
     name: 'tokens',
     table: tokens,
-    of: tokens.accountId,
-    key: tokens.id,
-    hidden: ['accountId', 'hash', 'forgetAt'],
-    opens: true
+    ownerColumn: tokens.accountId,
+    keyColumn: tokens.id,
+    excludedFromExport: ['accountId', 'hash', 'forgetAt'],
+    grantsAccess: true
   },
   {
     name: 'openIdLogins',
     table: openIdLogins,
-    of: openIdLogins.accountId,
-    key: openIdLogins.id,
-    hidden: ['accountId', 'id'],
-    opens: true
+    ownerColumn: openIdLogins.accountId,
+    keyColumn: openIdLogins.id,
+    excludedFromExport: ['accountId', 'id'],
+    grantsAccess: true
   },
   {
     name: 'passwordResets',
     table: passwordResets,
-    of: passwordResets.accountId,
-    key: passwordResets.hash,
-    hidden: ['accountId', 'hash'],
-    opens: true
+    ownerColumn: passwordResets.accountId,
+    keyColumn: passwordResets.hash,
+    excludedFromExport: ['accountId', 'hash'],
+    grantsAccess: true
   },
-  { name: 'mails', table: mails, of: mails.accountId, key: mails.id, hidden: ['accountId', 'id'], opens: true }
+  {
+    name: 'mails',
+    table: mails,
+    ownerColumn: mails.accountId,
+    keyColumn: mails.id,
+    excludedFromExport: ['accountId', 'id'],
+    grantsAccess: true
+  }
 ]
 
 /** What each list has. */
-export const ofList: readonly Belonging[] = [
-  { name: 'members', table: members, of: members.listId, key: members.accountId, hidden: [] },
+export const LIST_TABLES: readonly OwnedTable[] = [
+  {
+    name: 'members',
+    table: members,
+    ownerColumn: members.listId,
+    keyColumn: members.accountId,
+    excludedFromExport: []
+  },
   {
     name: 'invitations',
     table: invitations,
-    of: invitations.listId,
-    key: invitations.id,
-    hidden: ['id', 'hash']
+    ownerColumn: invitations.listId,
+    keyColumn: invitations.id,
+    excludedFromExport: ['id', 'hash']
   },
   {
     name: 'changes',
     table: changes,
-    of: changes.listId,
-    key: changes.version,
-    hidden: ['accountId', 'key', 'digest'],
-    large: changes.detail
+    ownerColumn: changes.listId,
+    keyColumn: changes.version,
+    excludedFromExport: ['accountId', 'key', 'digest'],
+    largeColumn: changes.detail
   }
 ]
 
 /** Rows that an account left on lists that are gone, or not its own. */
-export const traces: readonly Belonging[] = [
-  { name: 'changes', table: changes, of: changes.accountId, key: changes.key, hidden: [], large: changes.detail }
+export const AUTHORED_ROW_TABLES: readonly OwnedTable[] = [
+  {
+    name: 'changes',
+    table: changes,
+    ownerColumn: changes.accountId,
+    keyColumn: changes.key,
+    excludedFromExport: [],
+    largeColumn: changes.detail
+  }
 ]

@@ -3,29 +3,29 @@ import { describe, test } from 'node:test'
 import type { Page } from 'playwright-core'
 import { type Account, newAccount, signedIn as signUpClient } from '../helper.ts'
 import {
-  addInFields,
-  axeFindings,
-  browserSite,
+  addItemViaForm,
+  BROWSER_SUITE_OPTIONS,
+  findAxeViolations,
+  findOverflowingElements,
+  findSmallTapTargets,
   logIn,
   openPage,
-  outgrownElements,
-  say,
   setTextSize,
+  sharedBrowserSite,
   signUp,
-  smallTargets,
-  suiteOptions
+  translate
 } from './browser.ts'
 
 const longWord = 'Rindfleischetikettierungsüberwachungsaufgabenübertragungsgesetz'.repeat(2).slice(0, 140)
 
-interface Case {
+interface PageCase {
   name: string
   /** The page's own script is empty: axe needs a browser that runs its. */
   withoutScript?: boolean
-  open(page: Page, who: Account): Promise<unknown>
+  open(page: Page, account: Account): Promise<unknown>
 }
 
-const signedOut: Case[] = [
+const publicPages: PageCase[] = [
   { name: 'the start', open: page => page.goto('/') },
   { name: 'a refused login', open: page => logIn(page, { email: 'ana@example.org', password: 'não é esta' }) },
   { name: 'a refused sign-up', open: page => signUp(page, { ...newAccount(), email: 'ana', password: '' }) },
@@ -36,27 +36,27 @@ const signedOut: Case[] = [
   { name: 'a page that does not exist', open: page => page.goto('/nada') }
 ]
 
-async function openRefusedItem(page: Page): Promise<void> {
-  await addInFields(page, { type: '', quantity: '0', shop: 'Mercado' })
+async function openInvalidItemForm(page: Page): Promise<void> {
+  await addItemViaForm(page, { type: '', quantity: '0', shop: 'Mercado' })
   await page.locator('[aria-invalid]').first().waitFor()
 }
 
-async function makeGuestLink(page: Page): Promise<void> {
+async function createGuestLink(page: Page): Promise<void> {
   await page.goto('/carrinho/partilhar')
   await page.locator('#f-guest').click()
-  await page.getByRole('img', { name: say('invitation.guestCode') }).waitFor()
+  await page.getByRole('img', { name: translate('invitation.guestCode') }).waitFor()
 }
 
-async function lookAt(page: Page, file: { name: string; mimeType: string; buffer: Buffer }): Promise<void> {
+async function previewImport(page: Page, file: { name: string; mimeType: string; buffer: Buffer }): Promise<void> {
   await page.goto('/listas/importar')
-  await page.getByLabel(say('import.file')).setInputFiles(file)
-  await page.getByRole('button', { name: say('import.look') }).click()
+  await page.getByLabel(translate('import.file')).setInputFiles(file)
+  await page.getByRole('button', { name: translate('import.look') }).click()
 }
 
-const signedIn: Case[] = [
+const authenticatedPages: PageCase[] = [
   { name: 'the empty list', open: page => page.goto('/carrinho/') },
   { name: 'an item with a field for each thing', open: page => page.goto('/carrinho/novo') },
-  { name: 'a refused item', open: openRefusedItem },
+  { name: 'a refused item', open: openInvalidItemForm },
   {
     name: 'the menu of a list',
     async open(page) {
@@ -72,7 +72,7 @@ const signedIn: Case[] = [
         ['🧀 حليب', '12', 'Mercado'],
         [longWord, '9999', longWord]
       ] as const) {
-        await addInFields(page, { type, quantity, shop })
+        await addItemViaForm(page, { type, quantity, shop })
         await page.locator('toast-region').getByText(type).waitFor()
       }
     }
@@ -83,7 +83,7 @@ const signedIn: Case[] = [
     async open(page) {
       await page.goto('/carrinho/novo')
       await page.context().clearCookies({ name: 'carrinho_csrf' })
-      await addInFields(page, { type: longWord, quantity: '2', shop: 'Mercado' })
+      await addItemViaForm(page, { type: longWord, quantity: '2', shop: 'Mercado' })
     }
   },
   {
@@ -91,7 +91,7 @@ const signedIn: Case[] = [
     async open(page) {
       await page.goto('/conta')
       await page.locator('#password summary').click()
-      await page.getByRole('button', { name: say('account.password.title') }).click()
+      await page.getByRole('button', { name: translate('account.password.title') }).click()
       await page.locator('[aria-invalid]').first().waitFor()
     }
   },
@@ -99,8 +99,8 @@ const signedIn: Case[] = [
     name: 'a refused change of name and e-mail',
     async open(page) {
       await page.goto('/conta')
-      await page.getByText(say('account.identity.title'), { exact: true }).click()
-      await page.getByRole('button', { name: say('account.identity.submit') }).click()
+      await page.getByText(translate('account.identity.title'), { exact: true }).click()
+      await page.getByRole('button', { name: translate('account.identity.submit') }).click()
       await page.locator('[aria-invalid]').first().waitFor()
     }
   },
@@ -116,26 +116,26 @@ const signedIn: Case[] = [
     name: 'a refused new list',
     async open(page) {
       await page.goto('/listas/')
-      await page.getByRole('button', { name: say('lists.make') }).click()
+      await page.getByRole('button', { name: translate('lists.make') }).click()
       await page.locator('[aria-invalid]').first().waitFor()
     }
   },
   {
     name: 'lists of every kind',
     async open(page) {
-      for (const [name, act] of [
+      for (const [name, actionKey] of [
         [longWord.slice(0, 80), undefined],
         ['Guardada', 'lists.putAway'],
         ['Apagada', 'lists.remove'],
         ['O costume', 'lists.toTemplate']
       ] as const) {
         await page.goto('/listas/')
-        await page.getByLabel(say('label.listName')).fill(name)
-        await page.getByRole('button', { name: say('lists.make') }).click()
+        await page.getByLabel(translate('label.listName')).fill(name)
+        await page.getByRole('button', { name: translate('lists.make') }).click()
         await page.waitForURL(/listas\/\d+\/$/)
-        if (!act) continue
+        if (!actionKey) continue
         await page.goto(`${page.url()}opcoes`)
-        await page.getByRole('button', { name: say(act) }).click()
+        await page.getByRole('button', { name: translate(actionKey) }).click()
         await page.locator('toast-region').getByText(name).waitFor()
       }
       await page.goto('/listas/')
@@ -146,25 +146,29 @@ const signedIn: Case[] = [
     name: 'what a file becomes',
     async open(page) {
       const csv = `Artigo;Quantidade;Loja\n${longWord};1.500;${longWord}\n;3;\nAzeite;muito;Mercado\n`
-      await lookAt(page, { name: 'Natal.csv', mimeType: 'text/csv', buffer: Buffer.from(csv) })
-      await page.getByRole('button', { name: say('import.make', { count: 1 }) }).waitFor()
-      await page.getByText(say('import.correct')).click()
+      await previewImport(page, { name: 'Natal.csv', mimeType: 'text/csv', buffer: Buffer.from(csv) })
+      await page.getByRole('button', { name: translate('import.make', { count: 1 }) }).waitFor()
+      await page.getByText(translate('import.correct')).click()
     }
   },
   {
     name: 'a refused file of lists',
     async open(page) {
-      await lookAt(page, { name: 'a.pdf', mimeType: 'application/pdf', buffer: Buffer.from('%PDF-1.7\n%\xe2\xe3') })
+      await previewImport(page, {
+        name: 'a.pdf',
+        mimeType: 'application/pdf',
+        buffer: Buffer.from('%PDF-1.7\n%\xe2\xe3')
+      })
       await page.locator('[aria-invalid]').first().waitFor()
     }
   },
   { name: 'who uses a list', open: page => page.goto('/carrinho/partilhar') },
-  { name: 'a link for guests', open: makeGuestLink },
+  { name: 'a link for guests', open: createGuestLink },
   {
     name: 'a guest’s page',
     async open(page) {
-      await makeGuestLink(page)
-      await page.getByRole('link', { name: say('invitation.open') }).click()
+      await createGuestLink(page)
+      await page.getByRole('link', { name: translate('invitation.open') }).click()
       await page.locator('guest-list:defined').waitFor()
     }
   },
@@ -174,8 +178,8 @@ const signedIn: Case[] = [
     name: 'a refused move',
     async open(page) {
       await page.goto('/carrinho/mover')
-      await page.getByRole('button', { name: say('move.move') }).click()
-      await page.getByText(say('move.none')).waitFor()
+      await page.getByRole('button', { name: translate('move.move') }).click()
+      await page.getByText(translate('move.none')).waitFor()
     }
   },
   {
@@ -184,7 +188,7 @@ const signedIn: Case[] = [
       await page.goto('/carrinho/')
       const id = await page.locator('#items li').first().getAttribute('data-item')
       await page.goto(`/carrinho/marcados?marcar=${id}&desde=${Date.now()}`)
-      await page.getByText(say('pending.text')).waitFor()
+      await page.getByText(translate('pending.text')).waitFor()
     }
   },
   { name: 'what changed', open: page => page.goto('/carrinho/historico') },
@@ -225,10 +229,10 @@ const signedIn: Case[] = [
     name: 'a token that was just made',
     async open(page, { password }) {
       await page.goto('/conta/tokens')
-      await page.getByLabel(say('label.name')).fill('despensa')
-      await page.getByLabel(say('label.confirmPassword')).fill(password)
-      await page.getByRole('button', { name: say('tokens.submit') }).click()
-      await page.getByLabel(say('tokens.shown.label')).waitFor()
+      await page.getByLabel(translate('label.name')).fill('despensa')
+      await page.getByLabel(translate('label.confirmPassword')).fill(password)
+      await page.getByRole('button', { name: translate('tokens.submit') }).click()
+      await page.getByLabel(translate('tokens.shown.label')).waitFor()
     }
   },
   { name: 'the question before deleting the account', open: page => page.goto('/conta/apagar') },
@@ -236,55 +240,55 @@ const signedIn: Case[] = [
     name: 'a refused deletion of the account',
     async open(page) {
       await page.goto('/conta/apagar')
-      await page.getByRole('button', { name: say('leave.submit') }).click()
+      await page.getByRole('button', { name: translate('leave.submit') }).click()
       await page.locator('[aria-invalid]').first().waitFor()
     }
   },
   { name: 'the question before logging out', open: page => page.goto('/logout') }
 ]
 
-async function checkPage(page: Page, who: Account, { withoutScript = false, open }: Case): Promise<void> {
+async function checkPage(page: Page, account: Account, { withoutScript = false, open }: PageCase): Promise<void> {
   if (withoutScript) await page.route('**/app.*.js', route => route.fulfill({ contentType: 'text/javascript' }))
   await page.setViewportSize({ width: 390, height: 844 })
   await page.emulateMedia({ colorScheme: 'light' })
-  await open(page, who)
+  await open(page, account)
   await page.getByRole('heading', { level: 1 }).waitFor()
   await page.waitForLoadState()
 
-  assert.deepEqual(await smallTargets(page), [])
-  assert.ok((await brightness(page)) > 200, 'the page is not light')
-  assert.deepEqual(await axeFindings(page), [])
+  assert.deepEqual(await findSmallTapTargets(page), [])
+  assert.ok((await getBackgroundBrightness(page)) > 200, 'the page is not light')
+  assert.deepEqual(await findAxeViolations(page), [])
   for (const width of [320, 390, 768, 1280]) {
     await page.setViewportSize({ width, height: 844 })
-    assert.deepEqual(await outgrownElements(page), [], `${width} pixels wide`)
+    assert.deepEqual(await findOverflowingElements(page), [], `${width} pixels wide`)
   }
   await page.setViewportSize({ width: 360, height: 844 })
   for (const percent of [112, 200, 100]) {
     await setTextSize(page, percent)
-    assert.deepEqual(await outgrownElements(page), [], `with text of ${percent} %`)
+    assert.deepEqual(await findOverflowingElements(page), [], `with text of ${percent} %`)
   }
   await page.emulateMedia({ colorScheme: 'dark' })
-  assert.ok((await brightness(page)) < 60, 'the page is not dark')
-  assert.deepEqual(await axeFindings(page, 'colours'), [])
+  assert.ok((await getBackgroundBrightness(page)) < 60, 'the page is not dark')
+  assert.deepEqual(await findAxeViolations(page, 'colours'), [])
   if (withoutScript) await page.unrouteAll()
 }
 
-describe('every page', suiteOptions, () => {
-  const site = browserSite()
+describe('every page', BROWSER_SUITE_OPTIONS, () => {
+  const site = sharedBrowserSite()
 
-  for (const [who, cases] of [
-    ['a visitor', signedOut],
-    ['a customer', signedIn]
+  for (const [audience, cases] of [
+    ['a visitor', publicPages],
+    ['a customer', authenticatedPages]
   ] as const) {
-    test(`${who} has pages without errors that fit a phone`, async t => {
-      const client = cases === signedIn ? await signUpClient(t, site.server) : undefined
+    test(`${audience} has pages without errors that fit a phone`, async t => {
+      const client = cases === authenticatedPages ? await signUpClient(t, site.server) : undefined
       // The widest amount there is.
       await client?.get('/carrinho/')
       await client?.post('/carrinho/', { entry: '9999 pacotes de bolachas @Mercado' })
       const page = await openPage(t, site, { as: client })
-      for (const one of cases) {
-        await t.test(`${one.name} is accessible in light and dark and has targets for thumbs`, () =>
-          checkPage(page, client?.account ?? newAccount(), one)
+      for (const pageCase of cases) {
+        await t.test(`${pageCase.name} is accessible in light and dark and has targets for thumbs`, () =>
+          checkPage(page, client?.account ?? newAccount(), pageCase)
         )
       }
     })
@@ -300,14 +304,14 @@ describe('every page', suiteOptions, () => {
         bytes += encodedDataLength
       })
       await devtools.send('Network.enable')
-      const answers: [string, string][] = []
+      const responses: [string, string][] = []
       page.on('response', response => {
-        answers.push([response.request().resourceType(), response.headers()['cache-control'] ?? ''])
+        responses.push([response.request().resourceType(), response.headers()['cache-control'] ?? ''])
       })
       await page.goto(path, { waitUntil: 'networkidle' })
       assert.ok(bytes > 5_000 && bytes < 36_000, `${path}: ${bytes} bytes`)
-      assert.ok(answers.length > 3, 'styles and scripts are files of their own')
-      for (const [type, caching] of answers) {
+      assert.ok(responses.length > 3, 'styles and scripts are files of their own')
+      for (const [type, caching] of responses) {
         if (['document', 'eventsource'].includes(type)) assert.equal(caching, 'no-store')
         else assert.match(caching, /max-age=31536000, immutable/)
       }
@@ -316,7 +320,7 @@ describe('every page', suiteOptions, () => {
 })
 
 /** Of what lies behind everything, from 0 to 255. */
-async function brightness(page: Page): Promise<number> {
+async function getBackgroundBrightness(page: Page): Promise<number> {
   const color = await page
     .locator('body')
     .evaluate(body => body.ownerDocument.defaultView.getComputedStyle(body).backgroundColor)

@@ -2,10 +2,18 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Page } from 'playwright-core'
 import { eventually } from '../helper.ts'
-import { browserSite, openList, quickButton, say, seeList, seeSuggested, suiteOptions } from './browser.ts'
+import {
+  BROWSER_SUITE_OPTIONS,
+  expectListRows,
+  expectSuggestion,
+  openList,
+  quickEntryButton,
+  sharedBrowserSite,
+  translate
+} from './browser.ts'
 
 /** As browsers do it: the page says that it is in another language, and each text that may be translated is in elements of theirs. */
-const translate = (page: Page) =>
+const simulateTranslation = (page: Page) =>
   page.evaluate(`{
     document.documentElement.lang = 'fr'
     const isText = node => !node.parentElement.closest('script, style, textarea, [translate="no"]') && node.data.trim()
@@ -20,8 +28,8 @@ const translate = (page: Page) =>
     }
   }`)
 
-describe('a page that the browser translates', suiteOptions, () => {
-  const site = browserSite()
+describe('a page that the browser translates', BROWSER_SUITE_OPTIONS, () => {
+  const site = sharedBrowserSite()
 
   test('understands, suggests and counts as before, and leaves names as they were written', async t => {
     const items = [{ tipo: 'Arroz', quantidade: 2 }]
@@ -33,23 +41,23 @@ describe('a page that the browser translates', suiteOptions, () => {
     // What is ticked and taken off is what one buys.
     await client.postJson('/carrinho/marcar', { done: [orange?.id], open: [] })
     await client.postJson('/apagar_artigo', { id: orange?.id })
-    await seeSuggested(client, 'laran')
+    await expectSuggestion(client, 'laran')
     await page.reload()
-    await translate(page)
+    await simulateTranslation(page)
     // Its label is in the other language now.
     const entry = page.locator('#f-entry')
-    assert.equal(await page.locator('.quick button').textContent(), `fr:${say('quick.add')}`)
-    await seeList(page, ['2,5 Arroz Mercado'])
+    assert.equal(await page.locator('.quick button').textContent(), `fr:${translate('quick.add')}`)
+    await expectListRows(page, ['2,5 Arroz Mercado'])
 
     await page.locator('#items li > button').click()
     await page.locator('.panel button').nth(1).click()
-    await seeList(page, ['3,5 Arroz Mercado'])
+    await expectListRows(page, ['3,5 Arroz Mercado'])
     await entry.fill('2,5 kg peras')
     await page.locator('.understood').getByText('2,5 kg').waitFor()
     await entry.fill('laran')
     await page.locator('.chip', { hasText: '1,5 kg' }).click()
     assert.equal(await entry.inputValue(), '1,5 kg laranjas')
-    await quickButton(page).click()
+    await quickEntryButton(page).click()
     await eventually(async () =>
       assert.deepEqual((await client.items()).map(({ tipo }) => tipo).sort(), ['Arroz', 'laranjas'])
     )

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { after, before, type TestContext } from 'node:test'
 import { AxeBuilder } from '@axe-core/playwright'
 import { type Browser, type BrowserContextOptions, chromium, type Locator, type Page } from 'playwright-core'
-import { translator } from '../../src/i18n/index.ts'
+import { getTranslatorForLanguage } from '../../src/i18n/index.ts'
 import {
   type Account,
   type Client,
@@ -14,11 +14,11 @@ import {
   signedIn,
   skipUnlessInCi,
   startServer,
-  withinMs
+  TIMEOUTS
 } from '../helper.ts'
 
 /** The texts as the pages have them; every page here is Portuguese unless a test says otherwise. */
-export const say = translator('pt')
+export const translate = getTranslatorForLanguage('pt')
 
 /** Why there is no browser to test with; undefined when there is one. */
 const skipWithoutChromium = () =>
@@ -27,7 +27,7 @@ const skipWithoutChromium = () =>
   )
 
 /** Most of a test is waiting for the browser: several at a time, each in a window of its own. */
-export const suiteOptions = { skip: skipWithoutChromium() ?? false, concurrency: 3 }
+export const BROWSER_SUITE_OPTIONS = { skip: skipWithoutChromium() ?? false, concurrency: 3 }
 
 /** `--no-sandbox`: it cannot be had as root or in most containers. The others: no traffic of the browser's own. */
 const launchArgs = [
@@ -47,7 +47,7 @@ interface BrowserSite extends Site {
 }
 
 /** In the body of a `describe`: one server and one browser for all of its tests, there once they run. */
-export function browserSite(env: Env = {}): BrowserSite {
+export function sharedBrowserSite(env: Env = {}): BrowserSite {
   const site = sharedSite('sqlite', env, startServer) as BrowserSite
   before(async () => {
     site.browser = await launchChromium()
@@ -56,15 +56,15 @@ export function browserSite(env: Env = {}): BrowserSite {
   return site
 }
 
-interface OpenOptions extends BrowserContextOptions {
+interface OpenPageOptions extends BrowserContextOptions {
   /** Whose cookies the browser has. */
   as?: Client
   /** The way to the server is cut in this test, and the browser may say so. */
-  losesConnections?: boolean
+  allowsNetworkErrors?: boolean
   /** Something on the way cuts the stream that tells of what others do. */
-  isDeaf?: boolean
+  blocksEventStream?: boolean
   /** Another site that the test leads to. */
-  visits?: string
+  externalOrigin?: string
 }
 
 /**
@@ -74,15 +74,21 @@ interface OpenOptions extends BrowserContextOptions {
 export async function openPage(
   t: TestContext,
   site: { browser: Browser; server: { url: string } },
-  { as: client, isDeaf = false, losesConnections = isDeaf, visits, ...options }: OpenOptions = {}
+  {
+    as: client,
+    blocksEventStream = false,
+    allowsNetworkErrors = blocksEventStream,
+    externalOrigin,
+    ...options
+  }: OpenPageOptions = {}
 ): Promise<Page> {
   const baseURL = options.baseURL ?? site.server.url
   const context = await site.browser.newContext({
     ...{ locale: 'pt-PT', reducedMotion: 'reduce', serviceWorkers: 'block' },
     ...{ ...options, baseURL }
   })
-  context.setDefaultTimeout(withinMs.answer)
-  if (isDeaf) await context.route('**/eventos', route => route.abort())
+  context.setDefaultTimeout(TIMEOUTS.response)
+  if (blocksEventStream) await context.route('**/eventos', route => route.abort())
   if (client) await context.addCookies([...client.cookies].map(([name, value]) => ({ name, value, url: baseURL })))
 
   const problems: string[] = []
@@ -94,15 +100,17 @@ export async function openPage(
     if (/^Failed to load resource: net::ERR_NETWORK_CHANGED/.test(message.text())) return
     // Said by Playwright.
     if (message.text() === 'Service Worker registration blocked by Playwright') return
-    if (losesConnections && /^(Failed to load resource: net::|EventSource's response has)/.test(message.text())) return
+    if (allowsNetworkErrors && /^(Failed to load resource: net::|EventSource's response has)/.test(message.text()))
+      return
     // One of the page's own requests was redirected to the other host.
-    if (visits && message.text().includes(visits) && message.text().includes('Content Security Policy')) return
+    if (externalOrigin && message.text().includes(externalOrigin) && message.text().includes('Content Security Policy'))
+      return
     problems.push(`console: ${message.text()}`)
   })
   context.on('weberror', error => problems.push(`script: ${error.error()}`))
   context.on('request', request => {
-    const isKnown = [baseURL, visits].some(site => request.url().startsWith(`${site}/`))
-    if (!isKnown) problems.push(`asked another host: ${request.url()}`)
+    const isAllowedOrigin = [baseURL, externalOrigin].some(site => request.url().startsWith(`${site}/`))
+    if (!isAllowedOrigin) problems.push(`asked another host: ${request.url()}`)
   })
   context.on('response', response => {
     if (response.status() >= 400 && !['document', 'fetch', 'eventsource'].includes(response.request().resourceType())) {
@@ -120,147 +128,149 @@ export async function openPage(
 export async function openList(
   t: TestContext,
   site: BrowserSite,
-  options: OpenOptions & { items?: Partial<Item>[] } = {}
+  options: OpenPageOptions & { items?: Partial<Item>[] } = {}
 ): Promise<{ page: Page; client: Client & { account: Account } }> {
   const { items = [], ...rest } = options
   const client = await signedIn(t, site.server)
   for (const item of items) await client.addItem(item)
   const page = await openPage(t, site, { as: client, ...rest })
-  if (rest.isDeaf || rest.javaScriptEnabled === false) await page.goto('/carrinho/')
-  else await openStreaming(page, '/carrinho/')
+  if (rest.blocksEventStream || rest.javaScriptEnabled === false) await page.goto('/carrinho/')
+  else await openWithEventStream(page, '/carrinho/')
   return { page, client }
 }
 
 /** Opens a list and waits for its stream. One that opens after the session has ended shows a notice, which moves the rows. */
-export async function openStreaming(page: Page, path: string): Promise<void> {
+export async function openWithEventStream(page: Page, path: string): Promise<void> {
   await Promise.all([page.waitForResponse('**/eventos'), page.goto(path)])
 }
 
-interface TypedItem {
+interface ItemInput {
   type: string
   quantity?: string
   shop: string
 }
 
 /** The field in which items are written as people write them. */
-export const quickField = (page: Page) => page.getByLabel(say('quick.label'), { exact: true })
-export const quickButton = (page: Page) => page.locator('#quick .send')
+export const quickEntryField = (page: Page) => page.getByLabel(translate('quick.label'), { exact: true })
+export const quickEntryButton = (page: Page) => page.locator('#quick .send')
 
-const typeField = (page: Page) => page.getByLabel(say('label.type'), { exact: true })
-export const quantityField = (page: Page) => page.getByLabel(say('label.quantity'), { exact: true })
-const shopField = (page: Page) => page.getByLabel(say('label.shop'), { exact: true })
+const nameField = (page: Page) => page.getByLabel(translate('label.type'), { exact: true })
+export const quantityField = (page: Page) => page.getByLabel(translate('label.quantity'), { exact: true })
+const shopField = (page: Page) => page.getByLabel(translate('label.shop'), { exact: true })
 export const addButton = (page: Page) => page.locator('#add button:not(.step)')
 /** The box that an item is ticked off with. */
-export const tickBox = (page: Page, type: string) => page.getByRole('checkbox', { name: withAmount(type) })
+export const itemCheckbox = (page: Page, type: string) =>
+  page.getByRole('checkbox', { name: nameWithQuantityPattern(type) })
 /** The quantity of an item, which leads to all that can be done with it beside ticking. */
-export const amountButton = (page: Page, type: string) =>
-  page.getByRole('button', { name: withAmount(`${say('list.edit')} ${type}`) })
+export const quantityButton = (page: Page, type: string) =>
+  page.getByRole('button', { name: nameWithQuantityPattern(`${translate('list.edit')} ${type}`) })
 
-const withAmount = (name: string): RegExp =>
+const nameWithQuantityPattern = (name: string): RegExp =>
   new RegExp(`^${name.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&').replace(/\s+/g, '\\s+')}(, [\\d.,]+( .*)?)?$`)
 
 /** Without scripts on the item's own page, which also opens for who taps before the scripts have run. */
-export async function pressInPanel(page: Page, type: string, text: 'list.less' | 'list.more' | 'list.remove') {
+export async function clickItemAction(page: Page, type: string, labelKey: 'list.less' | 'list.more' | 'list.remove') {
   await page.waitForLoadState()
-  if ((await page.getByRole('group', { name: type, exact: true }).count()) === 0) await amountButton(page, type).click()
+  if ((await page.getByRole('group', { name: type, exact: true }).count()) === 0)
+    await quantityButton(page, type).click()
   await page
     .locator('.panel')
-    .getByRole('button', { name: say(text), exact: true })
+    .getByRole('button', { name: translate(labelKey), exact: true })
     .click()
 }
 
-export const removeItem = (page: Page, type: string): Promise<void> => pressInPanel(page, type, 'list.remove')
+export const removeItem = (page: Page, type: string): Promise<void> => clickItemAction(page, type, 'list.remove')
 
 /** The page with a field for each thing. */
-export async function openFields(page: Page): Promise<void> {
+export async function openAddItemForm(page: Page): Promise<void> {
   if ((await page.locator('#add').count()) === 0) await page.goto('/carrinho/novo')
 }
 
-async function fillItem(page: Page, { type, quantity = '1', shop }: TypedItem): Promise<void> {
-  await openFields(page)
-  await typeField(page).fill(type)
+async function fillItem(page: Page, { type, quantity = '1', shop }: ItemInput): Promise<void> {
+  await openAddItemForm(page)
+  await nameField(page).fill(type)
   await quantityField(page).fill(quantity)
   await shopField(page).fill(shop)
 }
 
 /** What stands in the fields. */
-export const readForm = async (page: Page): Promise<TypedItem> => ({
-  type: await typeField(page).inputValue(),
+export const readAddItemForm = async (page: Page): Promise<ItemInput> => ({
+  type: await nameField(page).inputValue(),
   quantity: await quantityField(page).inputValue(),
   shop: await shopField(page).inputValue()
 })
 
 /** Adds it with a field for each thing. */
-export async function addInFields(page: Page, item: TypedItem): Promise<void> {
+export async function addItemViaForm(page: Page, item: ItemInput): Promise<void> {
   await fillItem(page, item)
   await addButton(page).click()
 }
 
 /** As one writes it in the list's own field. */
-export const lineOf = ({ type, quantity = '1', shop }: TypedItem): string => `${quantity} ${type} @${shop}`
+export const toQuickEntryLine = ({ type, quantity = '1', shop }: ItemInput): string => `${quantity} ${type} @${shop}`
 
-export async function addItem(page: Page, item: TypedItem): Promise<void> {
-  await quickField(page).fill(lineOf(item))
-  await quickButton(page).click()
+export async function addItem(page: Page, item: ItemInput): Promise<void> {
+  await quickEntryField(page).fill(toQuickEntryLine(item))
+  await quickEntryButton(page).click()
 }
 
 /** The list as it is read, shop by shop, what is ticked last: `2 Leite Mercado`, `✓ Pão 1 · Padaria`. */
 const readList = async (page: Page): Promise<string[]> => {
-  const rows = await page.locator('#items li:not(.gone)').evaluateAll(all =>
-    all.map(row => ({
+  const rows = await page.locator('#items li:not(.gone)').evaluateAll(elements =>
+    elements.map(row => ({
       isDone: row.closest('.done') !== null,
       cells: ['[name="artigo"]', '.i', '.m'].map(cell => row.querySelector(cell)?.textContent ?? ''),
       shop: row.closest('section')?.querySelector('h2')?.textContent ?? ''
     }))
   )
-  return rows.map(({ isDone, cells: [shown, name, below], shop }) => {
+  return rows.map(({ isDone, cells: [shown, name, detail], shop }) => {
     const amount = shown === '…' ? '1' : shown
     return isDone
-      ? `✓ ${name} ${[amount, below].filter(Boolean).join(' · ')}`
-      : [amount, name, below, shop].filter(Boolean).join(' ')
+      ? `✓ ${name} ${[amount, detail].filter(Boolean).join(' · ')}`
+      : [amount, name, detail, shop].filter(Boolean).join(' ')
   })
 }
 
 /** Waits for exactly these rows; those of one shop the newest first. */
-export const seeList = (page: Page, rows: string[]): Promise<void> =>
+export const expectListRows = (page: Page, rows: string[]): Promise<void> =>
   eventually(async () => assert.deepEqual(await readList(page), rows))
 
 /** As the page does it after a change. */
 export const refreshList = (page: Page): Promise<void> =>
   page.locator('item-list').evaluate(list => (list as unknown as { refresh(): Promise<void> }).refresh())
 
-export const seeFocus = (element: Locator): Promise<void> =>
+export const expectFocus = (element: Locator): Promise<void> =>
   eventually(async () =>
     assert.ok(await element.evaluate(node => node === node.ownerDocument.activeElement), `no focus on ${element}`)
   )
 
 /** All that a screen reader is told in this place from now on: the next news replaces what it says. */
-export async function noteSaid(page: Page, place: string): Promise<() => Promise<string>> {
-  const said = await page.locator(place).evaluateHandle(element => {
+export async function recordAnnouncements(page: Page, selector: string): Promise<() => Promise<string>> {
+  const recorded = await page.locator(selector).evaluateHandle(element => {
     const texts: string[] = []
-    const note = () => texts.push(element.textContent ?? '')
-    const observer = new element.ownerDocument.defaultView.MutationObserver(note)
+    const record = () => texts.push(element.textContent ?? '')
+    const observer = new element.ownerDocument.defaultView.MutationObserver(record)
     observer.observe(element, { childList: true, characterData: true, subtree: true })
     return texts
   })
-  return async () => (await said.jsonValue()).join('\n')
+  return async () => (await recorded.jsonValue()).join('\n')
 }
 
 /** A mark that only a reload or another page takes away. */
 export const markWindow = (page: Page) => page.evaluate(() => Object.assign(globalThis, { isMarked: true }))
-export const isMarked = (page: Page) => page.evaluate(() => 'isMarked' in globalThis)
+export const isWindowMarked = (page: Page) => page.evaluate(() => 'isMarked' in globalThis)
 
 /** Fills and sends the sign-up form that is open. */
-export async function sendSignup(page: Page, { name, email, password }: Account): Promise<void> {
-  await page.getByLabel(say('label.name')).fill(name)
-  await page.getByLabel(say('label.email')).fill(email)
-  await page.getByLabel(say('label.password')).fill(password)
-  await page.getByRole('button', { name: say('signup.title') }).click()
+export async function submitSignupForm(page: Page, { name, email, password }: Account): Promise<void> {
+  await page.getByLabel(translate('label.name')).fill(name)
+  await page.getByLabel(translate('label.email')).fill(email)
+  await page.getByLabel(translate('label.password')).fill(password)
+  await page.getByRole('button', { name: translate('signup.title') }).click()
 }
 
 export async function signUp(page: Page, account: Account): Promise<void> {
   await page.goto('/signup')
-  await sendSignup(page, account)
+  await submitSignupForm(page, account)
 }
 
 interface Credentials {
@@ -269,32 +279,35 @@ interface Credentials {
 }
 
 /** Fills and sends the login form that is open. */
-export async function sendLogin(page: Page, { email, password }: Credentials): Promise<void> {
-  await page.getByLabel(say('label.email')).fill(email)
-  await page.getByLabel(say('label.password')).fill(password)
+export async function submitLoginForm(page: Page, { email, password }: Credentials): Promise<void> {
+  await page.getByLabel(translate('label.email')).fill(email)
+  await page.getByLabel(translate('label.password')).fill(password)
   await page
     .locator('main')
-    .getByRole('button', { name: say('nav.login') })
+    .getByRole('button', { name: translate('nav.login') })
     .click()
 }
 
 export async function logIn(page: Page, credentials: Credentials): Promise<void> {
   await page.goto('/login')
-  await sendLogin(page, credentials)
+  await submitLoginForm(page, credentials)
 }
 
-export async function pressLogOut(page: Page): Promise<void> {
+export async function clickLogOut(page: Page): Promise<void> {
   await page.goto('/conta')
-  await page.getByRole('button', { name: say('account.logout') }).click()
+  await page.getByRole('button', { name: translate('account.logout') }).click()
 }
 
 export async function logOut(page: Page): Promise<void> {
-  await pressLogOut(page)
+  await clickLogOut(page)
   await page.waitForURL('**/')
 }
 
 /** What axe finds, one line each; `colours` looks at nothing but them, which is all that is other in the dark. */
-export async function axeFindings(page: Page, what: 'everything' | 'colours' = 'everything'): Promise<string[]> {
+export async function findAxeViolations(
+  page: Page,
+  ruleSet: 'everything' | 'colours' = 'everything'
+): Promise<string[]> {
   await page.waitForLoadState()
   // Colours that are on their way are nobody's choice.
   await page.evaluate(`Promise.all(document.getAnimations()
@@ -302,12 +315,12 @@ export async function axeFindings(page: Page, what: 'everything' | 'colours' = '
     .map(({ finished }) => finished.catch(() => undefined))).then(() => undefined)`)
   // What is right is not described, which takes a third of the time.
   const axe = new AxeBuilder({ page }).setLegacyMode().options({ resultTypes: ['violations'] })
-  const { violations } = await (what === 'colours' ? axe.withTags('cat.color') : axe).analyze()
+  const { violations } = await (ruleSet === 'colours' ? axe.withTags('cat.color') : axe).analyze()
   return violations.flatMap(({ id, nodes }) => nodes.map(node => `${id}: ${node.html} ${node.failureSummary ?? ''}`))
 }
 
 /** Buttons, fields and links that a thumb would miss. Links inside of a sentence are text, as WCAG 2.5.8 has it. */
-export async function smallTargets(page: Page): Promise<string[]> {
+export async function findSmallTapTargets(page: Page): Promise<string[]> {
   await page.waitForLoadState()
   return page.locator('a, button, select, input:not([type=hidden])').evaluateAll(elements =>
     elements
@@ -320,19 +333,21 @@ export async function smallTargets(page: Page): Promise<string[]> {
 }
 
 /** What sticks out of the window: on the left, where nobody can scroll to, or so that it scrolls sideways. */
-export async function outgrownElements(page: Page): Promise<string[]> {
+export async function findOverflowingElements(page: Page): Promise<string[]> {
   await page.waitForLoadState()
   return page.locator('html').evaluate(root => {
     const window = root.ownerDocument.defaultView
-    const all = [...root.querySelectorAll('body *')].filter(element =>
+    const visible = [...root.querySelectorAll('body *')].filter(element =>
       element.checkVisibility({ visibilityProperty: true })
     )
-    const boxes = all.map(element => ({ element, box: element.getBoundingClientRect() }))
+    const boxes = visible.map(element => ({ element, box: element.getBoundingClientRect() }))
     const isWide = root.scrollWidth > window.innerWidth
-    const out = boxes.filter(({ box }) => (box.left < -1 && box.width > 1) || (isWide && box.right > window.innerWidth))
+    const overflowing = boxes.filter(
+      ({ box }) => (box.left < -1 && box.width > 1) || (isWide && box.right > window.innerWidth)
+    )
     return [
       ...(isWide ? [`scrolls to ${root.scrollWidth}`] : []),
-      ...out.map(
+      ...overflowing.map(
         ({ element, box }) => `${Math.round(box.left)} to ${Math.round(box.right)}: ${element.outerHTML.slice(0, 80)}`
       )
     ]
@@ -340,7 +355,7 @@ export async function outgrownElements(page: Page): Promise<string[]> {
 }
 
 /** What a tap in the middle of these elements would hit in their place. Those that are out of the window are left out. */
-export const coveredElements = (page: Page, selector: string): Promise<string[]> =>
+export const findCoveredElements = (page: Page, selector: string): Promise<string[]> =>
   page.locator(selector).evaluateAll(elements =>
     elements.flatMap(element => {
       const { innerWidth, innerHeight } = element.ownerDocument.defaultView
@@ -360,11 +375,11 @@ export async function setTextSize(page: Page, percent: number): Promise<void> {
 }
 
 /** Waits until the page tells how what had waited ended. */
-export const seeSent = (page: Page, sent: number, saved = sent): Promise<void> =>
-  page.locator('outbox-state').getByText(say('list.js.sent', { sent, saved })).waitFor()
+export const expectSentSummary = (page: Page, sent: number, saved = sent): Promise<void> =>
+  page.locator('outbox-state').getByText(translate('list.js.sent', { sent, saved })).waitFor()
 
 /** Waits until nothing is left in the browser that a server has not answered. */
-export const seeNothingWaits = (page: Page, withinMs?: number): Promise<void> =>
+export const expectOutboxDrained = (page: Page, timeoutMs?: number): Promise<void> =>
   eventually(
     async () => {
       const count = await page.evaluate(`(async () => {
@@ -382,11 +397,11 @@ export const seeNothingWaits = (page: Page, withinMs?: number): Promise<void> =>
     })()`)
       assert.equal(count, 0)
     },
-    withinMs === undefined ? {} : { withinMs }
+    timeoutMs === undefined ? {} : { timeoutMs }
   )
 
 /** As `5 Leite`, `✓ 5 Pão`, in the database. */
-export const seeSaved = (client: Client, expected: string[]) =>
+export const expectSavedItems = (client: Client, expected: string[]) =>
   eventually(async () => {
     const rows = (await client.items()) as unknown as { tipo: string; quantidade: number; done: boolean }[]
     assert.deepEqual(
@@ -396,20 +411,20 @@ export const seeSaved = (client: Client, expected: string[]) =>
   })
 
 /** Waits until something is suggested to who writes this: it is learned soon after a change. */
-export const seeSuggested = (client: Client, text: string) =>
+export const expectSuggestion = (client: Client, text: string) =>
   eventually(async () => {
     const { suggestions } = (await client.getJson(`/sugestoes?q=${text}`)).json() as { suggestions: unknown[] }
     assert.equal(suggestions.length, 1)
   })
 
 /** As when the browser is opened again, without cookies: no page is left that would find out, and go to the login by itself. */
-export async function forgetSession(page: Page): Promise<void> {
+export async function clearSession(page: Page): Promise<void> {
   await page.goto('about:blank')
   await page.context().clearCookies()
 }
 
 /** Waits for the login that says that something is kept. */
-export async function seeKeepingLogin(page: Page): Promise<void> {
+export async function expectLoginWithPendingChanges(page: Page): Promise<void> {
   await page.waitForURL('**/login?kept=1&next=*')
-  await page.getByText(say('login.kept')).waitFor()
+  await page.getByText(translate('login.kept')).waitFor()
 }

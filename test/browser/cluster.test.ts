@@ -8,45 +8,46 @@ import {
   skipWithoutHaproxy,
   startHaproxy,
   startServer,
+  startTcpProxy,
   type TestServer,
-  tcpProxy,
-  webBalancer
+  webBalancerConfig
 } from '../helper.ts'
 import {
-  axeFindings,
-  browserSite,
-  noteSaid,
+  BROWSER_SUITE_OPTIONS,
+  findAxeViolations,
+  findOverflowingElements,
+  findSmallTapTargets,
   openPage,
-  outgrownElements,
-  say,
+  recordAnnouncements,
   setTextSize,
-  smallTargets,
-  suiteOptions
+  sharedBrowserSite,
+  translate
 } from './browser.ts'
 
 const verdict = (page: Page) => page.locator('#ledger .verdict')
-const figure = async (page: Page, name: string) => Number(await page.locator(`[data-figure="${name}"]`).textContent())
+const readFigure = async (page: Page, name: string) =>
+  Number(await page.locator(`[data-figure="${name}"]`).textContent())
 const writeButton = (page: Page) => page.locator('#write')
-const marks = (page: Page) =>
+const readStripMarks = (page: Page) =>
   page.locator('#strip .cell > .mark:first-child').evaluateAll(cells => cells.map(cell => cell.textContent).join(''))
 
 /** Starts the ledger and waits until it has something to show. */
 async function startLedger(page: Page): Promise<void> {
   await writeButton(page).click()
-  await seeGood(page, 3)
+  await expectGoodVerdict(page, 3)
 }
 
 /** Nothing lost, with as many items acknowledged. Asked at a person's pace: the page has to write meanwhile. */
-const seeGood = (page: Page, acknowledged: number): Promise<void> =>
+const expectGoodVerdict = (page: Page, acknowledged: number): Promise<void> =>
   eventually(
     async () => {
       await page.locator('#check').click()
       const shown = await page.locator('#ledger').innerText()
       assert.equal(await verdict(page).getAttribute('data-verdict'), 'good', shown)
-      assert.ok((await figure(page, 'acknowledged')) >= acknowledged, shown)
-      assert.equal(await figure(page, 'present'), await figure(page, 'acknowledged'))
+      assert.ok((await readFigure(page, 'acknowledged')) >= acknowledged, shown)
+      assert.equal(await readFigure(page, 'present'), await readFigure(page, 'acknowledged'))
     },
-    { everyMs: 300 }
+    { intervalMs: 300 }
   )
 
 async function openCluster(t: TestContext, site: Parameters<typeof openPage>[1], options = {}): Promise<Page> {
@@ -55,15 +56,15 @@ async function openCluster(t: TestContext, site: Parameters<typeof openPage>[1],
   return page
 }
 
-describe('the page for demonstrations', suiteOptions, () => {
-  const site = browserSite()
+describe('the page for demonstrations', BROWSER_SUITE_OPTIONS, () => {
+  const site = sharedBrowserSite()
 
   test('without scripts says who answered, and what needs scripts', async t => {
     const page = await openCluster(t, site, { javaScriptEnabled: false })
     await page.locator('#path').getByText(site.server.name).waitFor()
-    await page.getByText(say('cluster.noScript')).waitFor()
+    await page.getByText(translate('cluster.noScript')).waitFor()
     assert.ok(!(await writeButton(page).isVisible()))
-    await page.getByRole('link', { name: say('server.again') }).click()
+    await page.getByRole('link', { name: translate('server.again') }).click()
     await page.locator('#path').getByText(site.server.name).waitFor()
   })
 
@@ -71,16 +72,16 @@ describe('the page for demonstrations', suiteOptions, () => {
     const page = await openPage(t, site)
     await page.clock.install()
     await page.goto('/cluster')
-    await page.getByText(say('cluster.js.direct')).waitFor()
-    await page.getByRole('button', { name: say('cluster.js.pause') }).click()
-    await page.locator('#pulse').getByText(say('cluster.js.paused')).waitFor()
-    const before = await marks(page)
+    await page.getByText(translate('cluster.js.direct')).waitFor()
+    await page.getByRole('button', { name: translate('cluster.js.pause') }).click()
+    await page.locator('#pulse').getByText(translate('cluster.js.paused')).waitFor()
+    const before = await readStripMarks(page)
     await page.clock.runFor(60_000)
-    assert.equal(await marks(page), before)
-    await page.getByRole('button', { name: say('cluster.restart') }).click()
-    assert.equal(await marks(page), '')
-    await page.getByRole('button', { name: say('cluster.js.resume') }).click()
-    await eventually(async () => assert.match(await marks(page), /AA/))
+    assert.equal(await readStripMarks(page), before)
+    await page.getByRole('button', { name: translate('cluster.restart') }).click()
+    assert.equal(await readStripMarks(page), '')
+    await page.getByRole('button', { name: translate('cluster.js.resume') }).click()
+    await eventually(async () => assert.match(await readStripMarks(page), /AA/))
     // A busy machine may answer late, but not by the minute that was paused.
     const faults = await page.locator('#events .what').allTextContents()
     const lengths = faults.map(text => Number(text.replace(/ms.*/, '').replace(/\D/g, '')))
@@ -94,13 +95,13 @@ describe('the page for demonstrations', suiteOptions, () => {
     const client = await signedIn(t, site.server)
     const page = await openCluster(t, site, { as: client })
     await writeButton(page).click()
-    await page.getByText(say('cluster.ledger.ownList')).waitFor()
+    await page.getByText(translate('cluster.ledger.ownList')).waitFor()
     assert.deepEqual(await client.items(), [])
     await page
       .locator('#own-list')
-      .getByRole('button', { name: say('nav.logout') })
+      .getByRole('button', { name: translate('nav.logout') })
       .click()
-    await page.getByText(say('flash.signedOut')).waitFor()
+    await page.getByText(translate('flash.signedOut')).waitFor()
     await page.goto('/cluster')
     await startLedger(page)
     assert.equal(await page.locator('#logins strong').textContent(), '0')
@@ -110,7 +111,7 @@ describe('the page for demonstrations', suiteOptions, () => {
     const closed = await startServer(site.scope, { ...site.database.env, SIGNUP: 'closed' })
     const page = await openCluster(t, { ...site, server: closed })
     await writeButton(page).click()
-    await page.getByText(say('cluster.ledger.closed')).waitFor()
+    await page.getByText(translate('cluster.ledger.closed')).waitFor()
     assert.equal(await verdict(page).getAttribute('data-verdict'), 'nothing')
   })
 
@@ -118,47 +119,47 @@ describe('the page for demonstrations', suiteOptions, () => {
     const page = await openCluster(t, site)
     await startLedger(page)
     await page.reload()
-    await seeGood(page, 4)
+    await expectGoodVerdict(page, 4)
     const email = await page.evaluate(async () => {
-      const answer = await fetch('/cluster', { headers: { accept: 'application/json' } })
-      return ((await answer.json()) as { session: { email: string } }).session.email
+      const response = await fetch('/cluster', { headers: { accept: 'application/json' } })
+      return ((await response.json()) as { session: { email: string } }).session.email
     })
     await site.database.query(
       'delete from sessions where customer_id = (select id_cliente from clientes where email = ?)',
       [email]
     )
-    await page.getByText(say('cluster.js.signedOut')).waitFor()
+    await page.getByText(translate('cluster.js.signedOut')).waitFor()
     assert.equal(await page.locator('#logins strong').textContent(), '1')
     // Signed out, it signs in first, as it does to write.
     await page.locator('#clean').click()
-    await page.getByText(say('cluster.js.cleaned')).waitFor()
+    await page.getByText(translate('cluster.js.cleaned')).waitFor()
     assert.equal(await verdict(page).getAttribute('data-verdict'), 'nothing')
     await startLedger(page)
     await page.locator('#clean').click()
-    await page.getByText(say('cluster.js.cleaned')).waitFor()
+    await page.getByText(translate('cluster.js.cleaned')).waitFor()
   })
 
   test('measures a silence, and repeats what got no answer until it is acknowledged', async t => {
     let isLosing = false
-    const way = await tcpProxy(t, site.server.port, chunk =>
+    const proxy = await startTcpProxy(t, site.server.port, chunk =>
       isLosing && chunk.toString().startsWith('POST /carrinho/') ? 'lose' : undefined
     )
-    const page = await openCluster(t, site, { baseURL: `http://127.0.0.1:${way.port}`, losesConnections: true })
+    const page = await openCluster(t, site, { baseURL: `http://127.0.0.1:${proxy.port}`, allowsNetworkErrors: true })
     await startLedger(page)
     isLosing = true
     await page.locator('#doing').getByText('«').waitFor()
-    assert.equal(await figure(page, 'inDoubt'), 1)
-    await way.cut()
+    assert.equal(await readFigure(page, 'inDoubt'), 1)
+    await proxy.cut()
     await page.locator('#pulse[data-state="bad"]').waitFor()
     isLosing = false
-    await way.restore()
+    await proxy.restore()
     await page.locator('#pulse[data-state="good"]').waitFor()
     await page.locator('#strip .label', { hasText: /\d ms/ }).first().waitFor()
     const fault = page.locator('#events .gap').first()
     await fault.getByText(/\d{3,} ms/).waitFor()
     await fault.locator('.result.good').waitFor()
-    await seeGood(page, 4)
-    assert.equal(await figure(page, 'inDoubt'), 0)
+    await expectGoodVerdict(page, 4)
+    assert.equal(await readFigure(page, 'inDoubt'), 0)
   })
 
   test('fits a phone and a projector, in light and dark, and is accessible', async t => {
@@ -170,13 +171,13 @@ describe('the page for demonstrations', suiteOptions, () => {
       [1920, 1080]
     ] as const) {
       await page.setViewportSize({ width, height })
-      assert.deepEqual(await outgrownElements(page), [], `${width} pixels wide`)
-      assert.deepEqual(await smallTargets(page), [], `${width} pixels wide`)
+      assert.deepEqual(await findOverflowingElements(page), [], `${width} pixels wide`)
+      assert.deepEqual(await findSmallTapTargets(page), [], `${width} pixels wide`)
     }
     await page.emulateMedia({ colorScheme: 'light' })
-    assert.deepEqual(await axeFindings(page), [])
+    assert.deepEqual(await findAxeViolations(page), [])
     await page.emulateMedia({ colorScheme: 'dark' })
-    assert.deepEqual(await axeFindings(page, 'colours'), [])
+    assert.deepEqual(await findAxeViolations(page, 'colours'), [])
   })
 
   test('draws what each answered as a bar within its line', async t => {
@@ -193,25 +194,28 @@ describe('the page for demonstrations', suiteOptions, () => {
     const page = await openCluster(t, site)
     await page.setViewportSize({ width: 360, height: 844 })
     await setTextSize(page, 200)
-    const text = say('cluster.js.gapMark', { ms: '12 345' })
+    const text = translate('cluster.js.gapMark', { ms: '12 345' })
     await page.locator('#strip').evaluate((strip, text) => {
       strip.clear()
-      for (let taken = 0; taken < 40; taken++) strip.label(strip.take(), text)
+      for (let index = 0; index < 40; index++) strip.label(strip.take(), text)
     }, text)
     assert.ok((await page.locator('#strip .label').count()) >= 40)
-    assert.deepEqual(await outgrownElements(page), [])
+    assert.deepEqual(await findOverflowingElements(page), [])
   })
 })
 
-describe('a demonstration', { ...suiteOptions, skip: suiteOptions.skip || (skipWithoutHaproxy() ?? false) }, () => {
-  const site = browserSite()
+describe('a demonstration', {
+  ...BROWSER_SUITE_OPTIONS,
+  skip: BROWSER_SUITE_OPTIONS.skip || (skipWithoutHaproxy() ?? false)
+}, () => {
+  const site = sharedBrowserSite()
   let other: TestServer
   let balancer: Haproxy
   before(async () => {
     other = await startServer(site.scope, site.database.env)
     balancer = await startHaproxy(
       site.scope,
-      webBalancer([site.server, other], {
+      webBalancerConfig([site.server, other], {
         defaults: ['retry-on conn-failure empty-response response-timeout'],
         frontend: [
           'http-response set-header X-Balancer haproxy01',
@@ -223,9 +227,9 @@ describe('a demonstration', { ...suiteOptions, skip: suiteOptions.skip || (skipW
 
   test('shows both servers, one of them killed, nothing lost, and what is lost when it is', async t => {
     const page = await openCluster(t, { browser: site.browser, server: balancer })
-    await eventually(async () => assert.match(await marks(page), /A.*B.*A.*B|B.*A.*B.*A/))
+    await eventually(async () => assert.match(await readStripMarks(page), /A.*B.*A.*B|B.*A.*B.*A/))
     const path = page.locator('#path')
-    await path.getByText(say('cluster.js.heldBy', { name: 'haproxy01' })).waitFor()
+    await path.getByText(translate('cluster.js.heldBy', { name: 'haproxy01' })).waitFor()
     await path.getByText('127.0.0.1', { exact: true }).waitFor()
     for (const { name } of [site.server, other]) {
       await page.locator('#legend').getByText(name).waitFor()
@@ -242,7 +246,7 @@ describe('a demonstration', { ...suiteOptions, skip: suiteOptions.skip || (skipW
 
     // Only who gave a good share of the last answers is missed: on a busy machine the balancer may have taken one out for a moment.
     await eventually(async () => {
-      const letters = (await marks(page)).replaceAll('·', '')
+      const letters = (await readStripMarks(page)).replaceAll('·', '')
       assert.ok(letters.length > 24, `the strip fills: ${letters}`)
       for (const letter of 'AB') assert.ok(letters.slice(-12).split(letter).length > 4, `${letter} in ${letters}`)
     })
@@ -254,30 +258,30 @@ describe('a demonstration', { ...suiteOptions, skip: suiteOptions.skip || (skipW
     })
     await page
       .locator('#events .gone')
-      .getByText(say('cluster.js.gone', { name: other.name }))
+      .getByText(translate('cluster.js.gone', { name: other.name }))
       .waitFor()
     await path.locator('[data-step="web"]').getByText(site.server.name).waitFor()
-    await seeGood(page, 5)
+    await expectGoodVerdict(page, 5)
     await page.locator('#events .gone .result.good').waitFor()
 
     const [row] = await site.database.query(
       "select id_compras as id, tipo from compras where tipo like 'Prova %' order by id_compras desc limit 1"
     )
     assert.ok(row)
-    const announced = await noteSaid(page, '#announce')
+    const getAnnouncements = await recordAnnouncements(page, '#announce')
     await site.database.query('delete from compras where id_compras = ?', [row.id])
     await page.locator('#check').click()
     await page.locator('.verdict[data-verdict="bad"]').waitFor()
     await verdict(page).getByText(String(row.tipo)).waitFor()
-    await verdict(page).getByText(say('cluster.js.bad')).waitFor()
-    assert.equal(await figure(page, 'lost'), 1)
+    await verdict(page).getByText(translate('cluster.js.bad')).waitFor()
+    assert.equal(await readFigure(page, 'lost'), 1)
     // Of one comparison: the ledger goes on writing, and the next one may come between two questions.
     const [acknowledged, present] = await page
       .locator('[data-figure="acknowledged"], [data-figure="present"]')
-      .evaluateAll(figures => figures.map(one => Number(one.textContent)))
+      .evaluateAll(figures => figures.map(element => Number(element.textContent)))
     assert.equal(present, Number(acknowledged) - 1)
-    assert.match(await announced(), new RegExp(say('cluster.js.bad')))
-    assert.deepEqual(await axeFindings(page), [])
+    assert.match(await getAnnouncements(), new RegExp(translate('cluster.js.bad')))
+    assert.deepEqual(await findAxeViolations(page), [])
     // More writes do not make it right.
     await page.waitForTimeout(1500)
     assert.equal(await verdict(page).getAttribute('data-verdict'), 'bad')

@@ -2,20 +2,28 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { eventually } from '../helper.ts'
 import {
-  browserSite,
-  noteSaid,
+  BROWSER_SUITE_OPTIONS,
+  expectListRows,
+  expectSavedItems,
+  expectSentSummary,
+  itemCheckbox,
+  recordAnnouncements,
   refreshList,
-  say,
-  seeList,
-  seeSaved,
-  seeSent,
-  suiteOptions,
-  tickBox
+  sharedBrowserSite,
+  translate
 } from './browser.ts'
-import { disconnect, notice, openBehindProxy, press, readEntries, seeWaiting, waitUntilTappable } from './outbox.ts'
+import {
+  clickButton,
+  dropAllRequests,
+  expectPendingCount,
+  noticeWithText,
+  openBehindProxy,
+  readOutboxEntries,
+  waitUntilTappable
+} from './outbox.ts'
 
 /** Lets a test close the page's IndexedDB connections, as Safari does, and make transactions fail. */
-const FAULTS = `{
+const STORAGE_FAULTS_SCRIPT = `{
   const connections = new Set()
   const { transaction } = IDBDatabase.prototype
   IDBDatabase.prototype.transaction = function (...args) {
@@ -26,8 +34,8 @@ const FAULTS = `{
   window.closeConnections = () => connections.forEach(connection => connection.close())
 }`
 
-describe('a browser whose storage fails', suiteOptions, () => {
-  const site = browserSite()
+describe('a browser whose storage fails', BROWSER_SUITE_OPTIONS, () => {
+  const site = sharedBrowserSite()
 
   for (const [fault, script] of [
     ['closes its connections', 'closeConnections()'],
@@ -35,45 +43,45 @@ describe('a browser whose storage fails', suiteOptions, () => {
   ] as const) {
     test(`when it ${fault}, waiting ticks stay, and are not counted as saved`, async t => {
       const { page, client, proxy } = await openBehindProxy(t, site)
-      await page.addInitScript(FAULTS)
+      await page.addInitScript(STORAGE_FAULTS_SCRIPT)
       await page.reload()
-      disconnect(proxy)
-      for (const name of ['Leite', 'Pão']) await tickBox(page, name).click()
-      await seeWaiting(page, 2)
-      const said = await noteSaid(page, 'outbox-state')
+      dropAllRequests(proxy)
+      for (const name of ['Leite', 'Pão']) await itemCheckbox(page, name).click()
+      await expectPendingCount(page, 2)
+      const getAnnouncements = await recordAnnouncements(page, 'outbox-state')
       await page.evaluate(script)
-      const tries = () => proxy.requests.filter(line => line.endsWith('/marcar')).length
-      const before = tries()
+      const countAttempts = () => proxy.requests.filter(line => line.endsWith('/marcar')).length
+      const before = countAttempts()
       await page.evaluate("document.dispatchEvent(new Event('visibilitychange'))")
-      await eventually(async () => assert.ok(tries() > before))
+      await eventually(async () => assert.ok(countAttempts() > before))
       await refreshList(page)
-      await seeList(page, ['5 Ovos Mercado', '5 Sal Mercado', '✓ Leite 5', '✓ Pão 5'])
-      assert.equal(await said(), '')
+      await expectListRows(page, ['5 Ovos Mercado', '5 Sal Mercado', '✓ Leite 5', '✓ Pão 5'])
+      assert.equal(await getAnnouncements(), '')
       proxy.intercept()
-      await seeSent(page, 2)
-      await seeSaved(client, ['5 Sal', '✓ 5 Pão', '✓ 5 Leite', '5 Ovos'])
+      await expectSentSummary(page, 2)
+      await expectSavedItems(client, ['5 Sal', '✓ 5 Pão', '✓ 5 Leite', '5 Ovos'])
     })
   }
 
   test('a page that cannot read it says so, and sends nothing ahead of what may wait there', async t => {
     const { page, client, proxy } = await openBehindProxy(t, site)
     proxy.intercept(({ method }) => (method === 'POST' ? { status: 503, body: '' } : undefined))
-    await tickBox(page, 'Leite').click()
-    await seeWaiting(page, 1)
-    await page.addInitScript(FAULTS)
+    await itemCheckbox(page, 'Leite').click()
+    await expectPendingCount(page, 1)
+    await page.addInitScript(STORAGE_FAULTS_SCRIPT)
     await page.evaluate('sessionStorage.isFailing = 1')
     await page.reload()
     proxy.intercept()
-    await notice(page, say('list.js.unreadable')).waitFor()
+    await noticeWithText(page, translate('list.js.unreadable')).waitFor()
     await waitUntilTappable(page)
-    await tickBox(page, 'Pão').click()
-    await notice(page, say('list.js.notLasting')).waitFor()
-    await seeWaiting(page, 1)
-    await seeSaved(client, ['5 Sal', '5 Pão', '5 Leite', '5 Ovos'])
-    await press(notice(page, say('list.js.unreadable')), say('list.js.sendAnyway'))
-    await seeSaved(client, ['5 Sal', '✓ 5 Pão', '5 Leite', '5 Ovos'])
+    await itemCheckbox(page, 'Pão').click()
+    await noticeWithText(page, translate('list.js.notLasting')).waitFor()
+    await expectPendingCount(page, 1)
+    await expectSavedItems(client, ['5 Sal', '5 Pão', '5 Leite', '5 Ovos'])
+    await clickButton(noticeWithText(page, translate('list.js.unreadable')), translate('list.js.sendAnyway'))
+    await expectSavedItems(client, ['5 Sal', '✓ 5 Pão', '5 Leite', '5 Ovos'])
     await page.evaluate('delete sessionStorage.isFailing')
-    await seeSaved(client, ['5 Sal', '✓ 5 Pão', '✓ 5 Leite', '5 Ovos'])
+    await expectSavedItems(client, ['5 Sal', '✓ 5 Pão', '✓ 5 Leite', '5 Ovos'])
   })
 
   test('when opening it hangs, the page asks to stay open, and opens it again', async t => {
@@ -85,14 +93,14 @@ describe('a browser whose storage fails', suiteOptions, () => {
     })(IDBFactory.prototype.open)`)
     await page.clock.install()
     await page.reload()
-    disconnect(proxy)
-    await tickBox(page, 'Leite').click()
-    await page.getByText(say('list.js.waitingHere', { type: 'Leite' })).waitFor()
+    dropAllRequests(proxy)
+    await itemCheckbox(page, 'Leite').click()
+    await page.getByText(translate('list.js.waitingHere', { type: 'Leite' })).waitFor()
     await page.clock.fastForward(10_000)
-    await eventually(async () => assert.equal((await readEntries(page)).length, 1))
+    await eventually(async () => assert.equal((await readOutboxEntries(page)).length, 1))
     proxy.intercept()
     await page.reload()
-    await seeSaved(client, ['5 Sal', '5 Pão', '✓ 5 Leite', '5 Ovos'])
+    await expectSavedItems(client, ['5 Sal', '5 Pão', '✓ 5 Leite', '5 Ovos'])
   })
 
   test('when it is full, pages keep their styles and scripts', async t => {
@@ -108,7 +116,7 @@ describe('a browser whose storage fails', suiteOptions, () => {
     const other = await page.context().newPage()
     await other.goto('/carrinho/')
     assert.equal(await other.evaluate("getComputedStyle(document.querySelector('.bar')).display"), 'flex')
-    await tickBox(other, 'Leite').click()
-    await seeSaved(client, ['5 Sal', '5 Pão', '✓ 5 Leite', '5 Ovos'])
+    await itemCheckbox(other, 'Leite').click()
+    await expectSavedItems(client, ['5 Sal', '5 Pão', '✓ 5 Leite', '5 Ovos'])
   })
 })

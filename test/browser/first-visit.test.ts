@@ -3,23 +3,23 @@ import { describe, test } from 'node:test'
 import type { Page } from 'playwright-core'
 import { eventually, signedIn } from '../helper.ts'
 import {
-  browserSite,
-  isMarked,
+  BROWSER_SUITE_OPTIONS,
+  isWindowMarked,
+  itemCheckbox,
   markWindow,
   openPage,
-  quickButton,
-  quickField,
-  suiteOptions,
-  tickBox
+  quickEntryButton,
+  quickEntryField,
+  sharedBrowserSite
 } from './browser.ts'
 
 const STYLES = /\/static\/main\.\w+\.css$/
 const MORPH = /\/static\/morph\.\w+\.js$/
 const HINTS = /\/static\/hints\.\w+\.js$/
-const MOST_BYTES = 36 * 1024
+const MAX_TRANSFER_BYTES = 36 * 1024
 
 /** Asks for the list, and counts what comes over the line; what the browser has kept is not asked for. */
-async function visit(page: Page): Promise<{ bytes: number; files: string[] }> {
+async function measureVisit(page: Page): Promise<{ bytes: number; files: string[] }> {
   const devtools = await page.context().newCDPSession(page)
   const urls = new Map<string, string>()
   const files: string[] = []
@@ -37,16 +37,16 @@ async function visit(page: Page): Promise<{ bytes: number; files: string[] }> {
   return { bytes, files }
 }
 
-describe('a first visit', suiteOptions, () => {
-  const site = browserSite()
+describe('a first visit', BROWSER_SUITE_OPTIONS, () => {
+  const site = sharedBrowserSite()
 
   test('costs at most 36 KB, and the second asks for the page alone', async t => {
     const client = await signedIn(t, site.server)
     for (let n = 0; n < 30; n++) await client.addItem({ tipo: `Produto número ${n}`, local: `Loja ${n % 4}` })
     const page = await openPage(t, site, { as: client })
-    const visits = [await visit(page), await visit(page)]
+    const visits = [await measureVisit(page), await measureVisit(page)]
     for (const [n, { bytes }] of visits.entries())
-      assert.ok(bytes > 2_000 && bytes < MOST_BYTES, `${n}: ${bytes} bytes`)
+      assert.ok(bytes > 2_000 && bytes < MAX_TRANSFER_BYTES, `${n}: ${bytes} bytes`)
     const [first = [], second] = visits.map(({ files }) => files.filter(file => file.includes('/static/')))
     assert.equal(first.filter(file => STYLES.test(file)).length, 1, 'once, though it is named twice')
     assert.ok(!first.some(file => MORPH.test(file)), 'fetched before anything was done')
@@ -56,19 +56,19 @@ describe('a first visit', suiteOptions, () => {
   test('ticks, adds and shows what others did, also where what comes later does not come', async t => {
     const client = await signedIn(t, site.server)
     await client.addItem({ tipo: 'Leite' })
-    const page = await openPage(t, site, { as: client, losesConnections: true })
+    const page = await openPage(t, site, { as: client, allowsNetworkErrors: true })
     for (const file of [STYLES, MORPH, HINTS]) await page.route(file, route => route.abort())
     await page.goto('/carrinho/')
     await markWindow(page)
     // Ticked first: a tap on a row that has just moved does nothing.
-    await tickBox(page, 'Leite').check()
+    await itemCheckbox(page, 'Leite').check()
     await client.addItem({ tipo: 'Sal' })
     await page.locator('item-list .done').getByText('Leite').waitFor()
-    await tickBox(page, 'Sal').waitFor()
-    await quickField(page).fill('2 kg laranjas')
-    await quickButton(page).click()
-    await tickBox(page, 'laranjas').waitFor()
-    assert.ok(await isMarked(page), 'the page was reloaded')
+    await itemCheckbox(page, 'Sal').waitFor()
+    await quickEntryField(page).fill('2 kg laranjas')
+    await quickEntryButton(page).click()
+    await itemCheckbox(page, 'laranjas').waitFor()
+    assert.ok(await isWindowMarked(page), 'the page was reloaded')
     await eventually(async () =>
       assert.deepEqual((await client.items()).map(({ tipo }) => tipo).sort(), ['Leite', 'Sal', 'laranjas'])
     )

@@ -1,41 +1,48 @@
 import assert from 'node:assert/strict'
 import { before, describe, test } from 'node:test'
-import { languages, translator } from '../../src/i18n/index.ts'
-import { type Mailbox, newMailbox, skipRetryWait } from '../helper/mailbox.ts'
+import { getTranslatorForLanguage, SUPPORTED_LANGUAGES } from '../../src/i18n/index.ts'
+import { createMailbox, type Mailbox, skipRetryWait } from '../helper/mailbox.ts'
 import { Client, type Env, eventually, suiteScope } from '../helper.ts'
-import { axeFindings, browserSite, openPage, outgrownElements, smallTargets, suiteOptions } from './browser.ts'
+import {
+  BROWSER_SUITE_OPTIONS,
+  findAxeViolations,
+  findOverflowingElements,
+  findSmallTapTargets,
+  openPage,
+  sharedBrowserSite
+} from './browser.ts'
 
-const NEXT = 'uma frase nova e comprida'
+const NEW_PASSWORD = 'uma frase nova e comprida'
 
-describe('a forgotten password', { ...suiteOptions, concurrency: 1 }, () => {
+describe('a forgotten password', { ...BROWSER_SUITE_OPTIONS, concurrency: 1 }, () => {
   const env: Env = {}
   const scope = suiteScope()
   let mailbox: Mailbox
   before(async () => {
-    mailbox = await newMailbox()
+    mailbox = await createMailbox()
     Object.assign(env, mailbox.env)
   })
-  const site = browserSite(env)
+  const site = sharedBrowserSite(env)
 
-  for (const language of languages) {
+  for (const language of SUPPORTED_LANGUAGES) {
     test(`is replaced by way of a mail, whose server was away at first, in ${language}`, async t => {
-      const say = translator(language)
+      const translate = getTranslatorForLanguage(language)
       const { email } = await new Client(t, site.server).signup()
       const page = await openPage(t, site, { locale: language, viewport: { width: 360, height: 740 } })
-      const looksRight = async () => {
-        assert.deepEqual([await smallTargets(page), await outgrownElements(page)], [[], []])
-        assert.deepEqual(await axeFindings(page), [])
+      const assertAccessible = async () => {
+        assert.deepEqual([await findSmallTapTargets(page), await findOverflowingElements(page)], [[], []])
+        assert.deepEqual(await findAxeViolations(page), [])
       }
 
       await mailbox.close()
       await page.goto('/login')
-      await looksRight()
-      await page.getByRole('link', { name: say('forgotten.title') }).click()
-      await page.getByLabel(say('label.email')).fill(email)
-      await looksRight()
-      await page.getByRole('button', { name: say('forgotten.submit') }).click()
-      await page.getByText(say('forgotten.sent.text')).waitFor()
-      await looksRight()
+      await assertAccessible()
+      await page.getByRole('link', { name: translate('forgotten.title') }).click()
+      await page.getByLabel(translate('label.email')).fill(email)
+      await assertAccessible()
+      await page.getByRole('button', { name: translate('forgotten.submit') }).click()
+      await page.getByText(translate('forgotten.sent.text')).waitFor()
+      await assertAccessible()
 
       await eventually(async () => {
         const [mail] = await site.database.query('select tries from mails')
@@ -43,28 +50,28 @@ describe('a forgotten password', { ...suiteOptions, concurrency: 1 }, () => {
       })
       await mailbox.open(scope)
       await skipRetryWait(site.database)
-      const link = await mailbox.resetLink(email)
-      const [mail] = await mailbox.to(email)
-      assert.equal(mail?.headers.get('subject'), say('mail.reset.subject'))
+      const link = await mailbox.waitForResetLink(email)
+      const [mail] = await mailbox.waitForMails(email)
+      assert.equal(mail?.headers.get('subject'), translate('mail.reset.subject'))
 
       await page.goto(link)
-      await page.getByLabel(say('label.newPassword'), { exact: true }).fill(NEXT)
-      await page.getByLabel(say('label.repeatPassword'), { exact: true }).fill(NEXT)
-      await looksRight()
-      await page.getByRole('button', { name: say('reset.submit') }).click()
-      await page.getByText(say('flash.passwordReset')).waitFor()
-      await page.getByLabel(say('label.email')).fill(email)
-      await page.getByLabel(say('label.password'), { exact: true }).fill(NEXT)
-      await page.getByRole('button', { name: say('nav.login') }).click()
-      await page.getByLabel(say('quick.label'), { exact: true }).waitFor()
+      await page.getByLabel(translate('label.newPassword'), { exact: true }).fill(NEW_PASSWORD)
+      await page.getByLabel(translate('label.repeatPassword'), { exact: true }).fill(NEW_PASSWORD)
+      await assertAccessible()
+      await page.getByRole('button', { name: translate('reset.submit') }).click()
+      await page.getByText(translate('flash.passwordReset')).waitFor()
+      await page.getByLabel(translate('label.email')).fill(email)
+      await page.getByLabel(translate('label.password'), { exact: true }).fill(NEW_PASSWORD)
+      await page.getByRole('button', { name: translate('nav.login') }).click()
+      await page.getByLabel(translate('quick.label'), { exact: true }).waitFor()
 
       await page.goto('/conta?abrir=password')
-      await looksRight()
+      await assertAccessible()
 
       // The answer to a link that was used is a 410, which the browser would log as an error of the page.
-      const again = new Client(t, site.server)
-      assert.equal((await again.get(link, { 'accept-language': language })).status, 410)
-      assert.ok(again.page.includes(say('linkClosed.title')))
+      const secondClient = new Client(t, site.server)
+      assert.equal((await secondClient.get(link, { 'accept-language': language })).status, 410)
+      assert.ok(secondClient.page.includes(translate('linkClosed.title')))
     })
   }
 })

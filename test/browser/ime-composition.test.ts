@@ -1,9 +1,17 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { browserSite, openFields, openList, quantityField, quickField, seeList, suiteOptions } from './browser.ts'
+import {
+  BROWSER_SUITE_OPTIONS,
+  expectListRows,
+  openAddItemForm,
+  openList,
+  quantityField,
+  quickEntryField,
+  sharedBrowserSite
+} from './browser.ts'
 
-describe('a word that is being composed', suiteOptions, () => {
-  const site = browserSite()
+describe('a word that is being composed', BROWSER_SUITE_OPTIONS, () => {
+  const site = sharedBrowserSite()
 
   test('is taken by the Enter key, and not sent by it, also where the browser says so by the code 229 alone', async t => {
     const { page } = await openList(t, site)
@@ -14,14 +22,14 @@ describe('a word that is being composed', suiteOptions, () => {
     const sent: string[] = []
     page.on('request', request => void (request.method() === 'POST' && sent.push(request.url())))
 
-    await quickField(page).fill('牛乳')
+    await quickEntryField(page).fill('牛乳')
     await pressComposing('Enter')
-    assert.equal(await quickField(page).inputValue(), '牛乳')
+    assert.equal(await quickEntryField(page).inputValue(), '牛乳')
     assert.deepEqual(sent, [])
-    await quickField(page).press('Enter')
-    await seeList(page, ['1 牛乳 Em qualquer loja'])
+    await quickEntryField(page).press('Enter')
+    await expectListRows(page, ['1 牛乳 Em qualquer loja'])
 
-    await openFields(page)
+    await openAddItemForm(page)
     await quantityField(page).focus()
     await pressComposing('ArrowUp')
     assert.equal(await quantityField(page).inputValue(), '1')

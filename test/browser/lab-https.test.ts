@@ -5,10 +5,20 @@ import type { AddressInfo } from 'node:net'
 import { describe, test } from 'node:test'
 import { startLabBalancer } from '../helper/lab-balancer.ts'
 import { defer, newAccount, skipWithoutHaproxy, startServer } from '../helper.ts'
-import { browserSite, openPage, quickButton, quickField, say, suiteOptions, tickBox } from './browser.ts'
+import {
+  BROWSER_SUITE_OPTIONS,
+  itemCheckbox,
+  openPage,
+  quickEntryButton,
+  quickEntryField,
+  sharedBrowserSite,
+  translate
+} from './browser.ts'
 
-describe('by HTTPS through the lab’s balancer', { skip: suiteOptions.skip || (skipWithoutHaproxy() ?? false) }, () => {
-  const site = browserSite()
+describe('by HTTPS through the lab’s balancer', {
+  skip: BROWSER_SUITE_OPTIONS.skip || (skipWithoutHaproxy() ?? false)
+}, () => {
+  const site = sharedBrowserSite()
 
   test('a browser shops and sees what others do, and plain HTTP stays open to it', async t => {
     // As in the lab, where both have one name.
@@ -19,22 +29,22 @@ describe('by HTTPS through the lab’s balancer', { skip: suiteOptions.skip || (
     const page = await context.newPage()
     const account = newAccount()
     await page.goto('/signup')
-    await page.getByLabel(say('label.name')).fill(account.name)
-    await page.getByLabel(say('label.email')).fill(account.email)
-    await page.getByLabel(say('label.password')).fill(account.password)
-    await page.getByRole('button', { name: say('signup.title') }).click()
+    await page.getByLabel(translate('label.name')).fill(account.name)
+    await page.getByLabel(translate('label.email')).fill(account.email)
+    await page.getByLabel(translate('label.password')).fill(account.password)
+    await page.getByRole('button', { name: translate('signup.title') }).click()
     const other = await context.newPage()
     await other.goto('/carrinho/')
-    await quickField(page).fill('Peras')
-    await quickButton(page).click()
-    await tickBox(page, 'Peras').waitFor()
-    await tickBox(other, 'Peras').waitFor()
+    await quickEntryField(page).fill('Peras')
+    await quickEntryButton(page).click()
+    await itemCheckbox(page, 'Peras').waitFor()
+    await itemCheckbox(other, 'Peras').waitFor()
 
     await other.goto(`http://localhost:${new URL(balancer.site).port}/carrinho/`)
-    await quickField(other).fill('Uvas')
-    await quickButton(other).click()
-    await tickBox(other, 'Uvas').waitFor()
-    await tickBox(page, 'Uvas').waitFor()
+    await quickEntryField(other).fill('Uvas')
+    await quickEntryButton(other).click()
+    await itemCheckbox(other, 'Uvas').waitFor()
+    await itemCheckbox(page, 'Uvas').waitFor()
     // Before the servers are, to which it still listens.
     await context.close()
   })

@@ -4,64 +4,64 @@ import type { Locator } from 'playwright-core'
 import { eventually, newAccount } from '../helper.ts'
 import {
   addButton,
-  addInFields,
   addItem,
-  amountButton,
-  browserSite,
-  coveredElements,
-  isMarked,
+  addItemViaForm,
+  BROWSER_SUITE_OPTIONS,
+  expectFocus,
+  expectListRows,
+  findCoveredElements,
+  findOverflowingElements,
+  isWindowMarked,
+  itemCheckbox,
   logIn,
   logOut,
   markWindow,
-  openFields,
+  openAddItemForm,
   openList,
   openPage,
-  outgrownElements,
+  quantityButton,
   quantityField,
-  quickButton,
-  quickField,
-  readForm,
+  quickEntryButton,
+  quickEntryField,
+  readAddItemForm,
   refreshList,
   removeItem,
-  say,
-  seeFocus,
-  seeList,
   setTextSize,
+  sharedBrowserSite,
   signUp,
-  suiteOptions,
-  tickBox
+  translate
 } from './browser.ts'
 
 type Box = Record<'left' | 'right' | 'top' | 'bottom' | 'width' | 'height', number>
 
-describe('the list in a browser', suiteOptions, () => {
-  const site = browserSite()
+describe('the list in a browser', BROWSER_SUITE_OPTIONS, () => {
+  const site = sharedBrowserSite()
 
   test('a newcomer signs up, adds and deletes without a reload, leaves, and finds the list again', async t => {
     const account = newAccount()
     const page = await openPage(t, site)
     await signUp(page, account)
     await page.waitForURL('**/carrinho/')
-    await page.getByText(say('flash.signedUp', { name: account.name })).waitFor()
-    await page.getByText(say('list.empty.title')).waitFor()
+    await page.getByText(translate('flash.signedUp', { name: account.name })).waitFor()
+    await page.getByText(translate('list.empty.title')).waitFor()
 
     await markWindow(page)
     await addItem(page, { type: 'Leite', quantity: '6', shop: 'Mercado' })
-    await seeList(page, ['6 Leite Mercado'])
+    await expectListRows(page, ['6 Leite Mercado'])
     await addItem(page, { type: 'Pão', shop: 'Padaria' })
-    await seeList(page, ['6 Leite Mercado', '1 Pão Padaria'])
+    await expectListRows(page, ['6 Leite Mercado', '1 Pão Padaria'])
     await page.locator('toast-region').getByText('Pão').waitFor()
     await removeItem(page, 'Pão')
-    await seeList(page, ['6 Leite Mercado'])
-    await page.getByText(say('list.js.removed', { type: 'Pão' })).waitFor()
-    assert.ok(await isMarked(page), 'the page was reloaded')
+    await expectListRows(page, ['6 Leite Mercado'])
+    await page.getByText(translate('list.js.removed', { type: 'Pão' })).waitFor()
+    assert.ok(await isWindowMarked(page), 'the page was reloaded')
 
     await logOut(page)
     await page.goto('/carrinho/')
     await page.waitForURL('**/login?next=*')
     await logIn(page, account)
     await page.waitForURL('**/carrinho/')
-    await seeList(page, ['6 Leite Mercado'])
+    await expectListRows(page, ['6 Leite Mercado'])
   })
 
   test('what stays on the list stays the same element, with the focus on it, whatever changes around it', async t => {
@@ -69,70 +69,70 @@ describe('the list in a browser', suiteOptions, () => {
     const salt = page.locator('#items li', { hasText: 'Sal' })
     await salt.evaluate(row => Object.assign(row, { isMarked: true }))
     await client.addItem({ tipo: 'Massa' })
-    await amountButton(page, 'Sal').focus()
+    await quantityButton(page, 'Sal').focus()
     await refreshList(page)
-    await seeList(page, ['5 Massa Mercado', '5 Arroz Mercado', '5 Sal Mercado'])
+    await expectListRows(page, ['5 Massa Mercado', '5 Arroz Mercado', '5 Sal Mercado'])
     assert.ok(await salt.evaluate(row => 'isMarked' in row), 'the row is another one')
-    await seeFocus(amountButton(page, 'Sal'))
+    await expectFocus(quantityButton(page, 'Sal'))
   })
 
   test('deleting the last item says that the list is empty', async t => {
     const { page } = await openList(t, site, { items: [{ tipo: 'Sal' }] })
     await removeItem(page, 'Sal')
-    await page.getByText(say('list.empty.title')).waitFor()
-    await seeList(page, [])
+    await page.getByText(translate('list.empty.title')).waitFor()
+    await expectListRows(page, [])
   })
 
   test('an item with a field for each thing has a page of its own, which goes on with what was begun', async t => {
     const { page } = await openList(t, site, { items: [{ tipo: 'Sal' }] })
-    await quickField(page).fill('2 kg laranjas @Lidl')
-    await page.getByRole('link', { name: say('list.fields') }).click()
-    await page.getByRole('heading', { level: 1, name: say('list.form') }).waitFor()
-    assert.deepEqual(await readForm(page), { type: 'laranjas', quantity: '2', shop: 'Lidl' })
+    await quickEntryField(page).fill('2 kg laranjas @Lidl')
+    await page.getByRole('link', { name: translate('list.fields') }).click()
+    await page.getByRole('heading', { level: 1, name: translate('list.form') }).waitFor()
+    assert.deepEqual(await readAddItemForm(page), { type: 'laranjas', quantity: '2', shop: 'Lidl' })
     assert.equal(await page.locator('#shops option').first().getAttribute('value'), 'Mercado')
     await quantityField(page).fill('duas')
-    const note = page.getByLabel(say('label.note'), { exact: true })
+    const note = page.getByLabel(translate('label.note'), { exact: true })
     await note.fill('Do Algarve.\nDoces <b>mesmo</b>.')
     await addButton(page).click()
-    await seeError(quantityField(page), say('field.amount', { max: 9999 }))
-    await seeFocus(page.getByRole('alert'))
+    await expectFieldError(quantityField(page), translate('field.amount', { max: 9999 }))
+    await expectFocus(page.getByRole('alert'))
     assert.equal(await note.inputValue(), 'Do Algarve.\nDoces <b>mesmo</b>.')
     await quantityField(page).fill('3')
     await addButton(page).click()
-    await page.getByText(say('flash.added', { type: 'laranjas' })).waitFor()
+    await page.getByText(translate('flash.added', { type: 'laranjas' })).waitFor()
     await page.waitForLoadState()
-    await seeList(page, ['3 kg laranjas Do Algarve.\nDoces <b>mesmo</b>. Lidl', '5 Sal Mercado'])
-    const [name, under] = await Promise.all([
+    await expectListRows(page, ['3 kg laranjas Do Algarve.\nDoces <b>mesmo</b>. Lidl', '5 Sal Mercado'])
+    const [name, noteBox] = await Promise.all([
       page.locator('#items .i').first().boundingBox(),
       page.locator('#items .m').boundingBox()
     ])
-    assert.ok(name && under && under.y >= name.y + name.height / 2 && under.x === name.x)
+    assert.ok(name && noteBox && noteBox.y >= name.y + name.height / 2 && noteBox.x === name.x)
   })
 
   test('sign-up and login say what is wrong, keep what was typed, and never the password', async t => {
     const account = newAccount()
     const page = await openPage(t, site)
     await signUp(page, { name: 'Ana', email: 'ana', password: 'curta' })
-    const email = page.getByLabel(say('label.email'))
-    const password = page.getByLabel(say('label.password'))
-    await seeError(email, say('field.email'))
-    await seeError(password, say('field.passwordShort', { min: 8 }))
-    await seeFocus(page.getByRole('alert'))
+    const email = page.getByLabel(translate('label.email'))
+    const password = page.getByLabel(translate('label.password'))
+    await expectFieldError(email, translate('field.email'))
+    await expectFieldError(password, translate('field.passwordShort', { min: 8 }))
+    await expectFocus(page.getByRole('alert'))
     assert.match(await page.title(), /^Erro:/)
-    assert.equal(await page.getByLabel(say('label.name')).inputValue(), 'Ana')
+    assert.equal(await page.getByLabel(translate('label.name')).inputValue(), 'Ana')
     assert.equal(await email.inputValue(), 'ana')
     assert.equal(await password.inputValue(), '')
     await page
       .getByRole('alert')
-      .getByRole('link', { name: say('label.email') })
+      .getByRole('link', { name: translate('label.email') })
       .click()
-    await seeFocus(email)
+    await expectFocus(email)
 
     await signUp(page, account)
     await page.waitForURL('**/carrinho/')
     await logOut(page)
     await logIn(page, { ...account, password: 'não é esta' })
-    await page.getByRole('alert').getByText(say('login.failed')).waitFor()
+    await page.getByRole('alert').getByText(translate('login.failed')).waitFor()
     assert.equal(await email.inputValue(), account.email)
     assert.equal(await password.inputValue(), '')
     await password.fill(account.password)
@@ -142,16 +142,16 @@ describe('the list in a browser', suiteOptions, () => {
 
   test('a double click adds once', async t => {
     const { page } = await openList(t, site)
-    await quickField(page).fill('12 Ovos @Mercado')
-    await quickButton(page).dblclick()
-    await seeList(page, ['12 Ovos Mercado'])
+    await quickEntryField(page).fill('12 Ovos @Mercado')
+    await quickEntryButton(page).dblclick()
+    await expectListRows(page, ['12 Ovos Mercado'])
     await page.reload()
-    await seeList(page, ['12 Ovos Mercado'])
+    await expectListRows(page, ['12 Ovos Mercado'])
   })
 
   test('the quantity goes up and down between its limits', async t => {
     const { page } = await openList(t, site)
-    await openFields(page)
+    await openAddItemForm(page)
     const [fewer, more] = await page.locator('.step').all()
     assert.ok(fewer && more)
     await fewer.click()
@@ -159,22 +159,22 @@ describe('the list in a browser', suiteOptions, () => {
     await more.click()
     await quantityField(page).press('ArrowUp')
     assert.equal(await quantityField(page).inputValue(), '3')
-    const after = async (typed: string, button: typeof more) => {
-      await quantityField(page).fill(typed)
+    const valueAfterClick = async (input: string, button: typeof more) => {
+      await quantityField(page).fill(input)
       await button.click()
       return quantityField(page).inputValue()
     }
-    assert.equal(await after('9998', more), '9999')
-    for (const typed of ['9999', '9998,5']) assert.equal(await after(typed, more), typed)
-    assert.equal(await after('', more), '1')
+    assert.equal(await valueAfterClick('9998', more), '9999')
+    for (const input of ['9999', '9998,5']) assert.equal(await valueAfterClick(input, more), input)
+    assert.equal(await valueAfterClick('', more), '1')
   })
 
   test('the quantity’s buttons leave alone what is behind its comma, and what is no number of theirs', async t => {
     const { page } = await openList(t, site)
-    await openFields(page)
+    await openAddItemForm(page)
     const [fewer, more] = await page.locator('.step').all()
     assert.ok(fewer && more)
-    for (const [typed, button, then] of [
+    for (const [input, button, expected] of [
       ['1,5', more, '2,5'],
       ['1.25', fewer, '0.25'],
       ['0,5', fewer, '0,5'],
@@ -182,9 +182,9 @@ describe('the list in a browser', suiteOptions, () => {
       ['3/4', more, '3/4'],
       ['½', fewer, '½']
     ] as const) {
-      await quantityField(page).fill(typed)
+      await quantityField(page).fill(input)
       await button.click()
-      assert.equal(await quantityField(page).inputValue(), then, typed)
+      assert.equal(await quantityField(page).inputValue(), expected, input)
     }
   })
 
@@ -200,46 +200,46 @@ describe('the list in a browser', suiteOptions, () => {
     const { page } = await openList(t, site)
     for (const type of types) {
       await page.goto('/carrinho/novo')
-      await addInFields(page, { type, shop: type })
-      await page.getByText(say('flash.added', { type })).waitFor()
+      await addItemViaForm(page, { type, shop: type })
+      await page.getByText(translate('flash.added', { type })).waitFor()
     }
     // By the names of the shops, as they are written.
     const rows = [2, 1, 0, 5, 4, 3].map(n => `1 ${types[n]} ${types[n]}`)
-    await seeList(page, rows)
+    await expectListRows(page, rows)
     await page.reload()
-    await seeList(page, rows)
+    await expectListRows(page, rows)
     for (const type of types) {
       await removeItem(page, type)
-      await page.getByText(say('list.js.removed', { type })).waitFor()
+      await page.getByText(translate('list.js.removed', { type })).waitFor()
     }
-    await seeList(page, [])
+    await expectListRows(page, [])
     assert.ok(!(await page.title()).includes('run'))
   })
 
   test('the Enter key sends what is written in the one field, with Shift it begins a line, and nothing written is said there', async t => {
     const { page } = await openList(t, site, { items: [{ tipo: 'Sal' }] })
     const { keyboard } = page
-    const anywhere = say('list.anywhere')
-    await quickField(page).focus()
+    const anywhere = translate('list.anywhere')
+    await quickEntryField(page).focus()
     await keyboard.type('leite')
     await keyboard.press('Enter')
-    await seeList(page, [`1 leite ${anywhere}`, '5 Sal Mercado'])
-    await eventually(async () => assert.equal(await quickField(page).inputValue(), ''))
-    await seeFocus(quickField(page))
+    await expectListRows(page, [`1 leite ${anywhere}`, '5 Sal Mercado'])
+    await eventually(async () => assert.equal(await quickEntryField(page).inputValue(), ''))
+    await expectFocus(quickEntryField(page))
     await keyboard.type('pão')
     await keyboard.press('Shift+Enter')
     await keyboard.type('2 kg arroz')
-    assert.equal(await quickField(page).inputValue(), 'pão\n2 kg arroz')
+    assert.equal(await quickEntryField(page).inputValue(), 'pão\n2 kg arroz')
     await keyboard.press('Enter')
-    await seeList(page, [`1 pão ${anywhere}`, `2 kg arroz ${anywhere}`, `1 leite ${anywhere}`, '5 Sal Mercado'])
+    await expectListRows(page, [`1 pão ${anywhere}`, `2 kg arroz ${anywhere}`, `1 leite ${anywhere}`, '5 Sal Mercado'])
 
-    for (const send of [() => quickField(page).press('Enter'), () => quickButton(page).press('Enter')]) {
+    for (const send of [() => quickEntryField(page).press('Enter'), () => quickEntryButton(page).press('Enter')]) {
       await page.reload()
       await send()
-      await page.locator('#e-entry').getByText(say('field.required')).waitFor()
-      await seeFocus(quickField(page))
-      assert.equal(await quickField(page).getAttribute('aria-invalid'), 'true')
-      assert.equal(await quickField(page).getAttribute('aria-describedby'), 'e-entry')
+      await page.locator('#e-entry').getByText(translate('field.required')).waitFor()
+      await expectFocus(quickEntryField(page))
+      assert.equal(await quickEntryField(page).getAttribute('aria-invalid'), 'true')
+      assert.equal(await quickEntryField(page).getAttribute('aria-describedby'), 'e-entry')
     }
   })
 
@@ -249,45 +249,45 @@ describe('the list in a browser', suiteOptions, () => {
     await page.reload()
     const { keyboard } = page
     await keyboard.press('Tab')
-    await seeFocus(page.getByRole('link', { name: say('nav.skip') }))
+    await expectFocus(page.getByRole('link', { name: translate('nav.skip') }))
     await keyboard.press('Enter')
-    await seeFocus(quickField(page))
-    assert.equal(await outlineWidth(quickField(page)), '3px')
+    await expectFocus(quickEntryField(page))
+    assert.equal(await outlineWidth(quickEntryField(page)), '3px')
     await keyboard.type('2 kg café @Mercado')
     await keyboard.press('Tab')
-    await seeFocus(quickButton(page))
+    await expectFocus(quickEntryButton(page))
     await keyboard.press('Space')
-    await seeList(page, ['2 kg café Mercado', '5 Arroz Mercado', '5 Sal Mercado'])
-    await seeFocus(quickField(page))
+    await expectListRows(page, ['2 kg café Mercado', '5 Arroz Mercado', '5 Sal Mercado'])
+    await expectFocus(quickEntryField(page))
 
     // What is offered after it comes next, then the way on.
     await keyboard.press('Tab')
-    await seeFocus(page.getByRole('button', { name: say('undo.button') }))
+    await expectFocus(page.getByRole('button', { name: translate('undo.button') }))
     await keyboard.press('Tab')
-    await seeFocus(quickButton(page))
-    await quickField(page).focus()
+    await expectFocus(quickEntryButton(page))
+    await quickEntryField(page).focus()
     await keyboard.type('2 Massa @Mercado')
     await keyboard.press('Enter')
-    await seeList(page, ['2 Massa Mercado', '2 kg café Mercado', '5 Arroz Mercado', '5 Sal Mercado'])
+    await expectListRows(page, ['2 Massa Mercado', '2 kg café Mercado', '5 Arroz Mercado', '5 Sal Mercado'])
 
-    await tickBox(page, 'Massa').focus()
+    await itemCheckbox(page, 'Massa').focus()
     await keyboard.press('Space')
-    await seeList(page, ['2 kg café Mercado', '5 Arroz Mercado', '5 Sal Mercado', '✓ Massa 2 · Mercado'])
+    await expectListRows(page, ['2 kg café Mercado', '5 Arroz Mercado', '5 Sal Mercado', '✓ Massa 2 · Mercado'])
     // One is still at the item, wherever it went.
-    await seeFocus(tickBox(page, 'Massa'))
+    await expectFocus(itemCheckbox(page, 'Massa'))
     await keyboard.press('Space')
-    await seeList(page, ['2 Massa Mercado', '2 kg café Mercado', '5 Arroz Mercado', '5 Sal Mercado'])
+    await expectListRows(page, ['2 Massa Mercado', '2 kg café Mercado', '5 Arroz Mercado', '5 Sal Mercado'])
 
     // The message closes, and from a row's box one comes to its quantity, and through what can be done with it.
-    await page.getByText(say('list.js.unticked', { type: 'Massa' })).waitFor()
+    await page.getByText(translate('list.js.unticked', { type: 'Massa' })).waitFor()
     await keyboard.press('Escape')
-    await tickBox(page, 'Massa').focus()
+    await itemCheckbox(page, 'Massa').focus()
     await keyboard.press('Tab')
-    await seeFocus(amountButton(page, 'Massa'))
+    await expectFocus(quantityButton(page, 'Massa'))
     await keyboard.press('Enter')
     await keyboard.press('Escape')
     assert.equal(await page.locator('.panel').count(), 0)
-    await seeFocus(amountButton(page, 'Massa'))
+    await expectFocus(quantityButton(page, 'Massa'))
     await keyboard.press('Enter')
     for (let n = 0; n < 2; n++) await keyboard.press('Tab')
     await keyboard.press('Enter')
@@ -295,11 +295,11 @@ describe('the list in a browser', suiteOptions, () => {
     for (const next of ['café', 'Arroz', 'Sal', undefined]) {
       await page.locator('.panel .bad').press('Enter')
       if (next === undefined) break
-      await seeFocus(tickBox(page, next))
-      await amountButton(page, next).press('Space')
+      await expectFocus(itemCheckbox(page, next))
+      await quantityButton(page, next).press('Space')
     }
-    await seeList(page, [])
-    await seeFocus(page.locator('#empty'))
+    await expectListRows(page, [])
+    await expectFocus(page.locator('#empty'))
   })
 
   test('each language is chosen on the page, and stays', async t => {
@@ -317,9 +317,9 @@ describe('the list in a browser', suiteOptions, () => {
       assert.equal(await page.locator('html').getAttribute('lang'), lang)
       await page.goBack()
     }
-    const visitor = await openPage(t, site, { locale: 'es-AR' })
-    await visitor.goto('/')
-    assert.equal(await visitor.locator('html').getAttribute('lang'), 'es-ES')
+    const anonymousPage = await openPage(t, site, { locale: 'es-AR' })
+    await anonymousPage.goto('/')
+    assert.equal(await anonymousPage.locator('html').getAttribute('lang'), 'es-ES')
   })
 
   test('a list of several pages is read and emptied to its end', async t => {
@@ -331,12 +331,12 @@ describe('the list in a browser', suiteOptions, () => {
       [client.account.email]
     )
     await page.reload()
-    await page.getByRole('link', { name: say('list.older') }).click()
-    await seeList(page, ['1 Artigo 3 Mercado', '1 Artigo 2 Mercado', '1 Artigo 1 Mercado'])
+    await page.getByRole('link', { name: translate('list.older') }).click()
+    await expectListRows(page, ['1 Artigo 3 Mercado', '1 Artigo 2 Mercado', '1 Artigo 1 Mercado'])
     for (const number of [3, 2, 1]) await removeItem(page, `Artigo ${number}`)
     // Nothing is left here, so the newest page comes, without a reload.
-    await tickBox(page, 'Artigo 503').waitFor()
-    assert.equal(await page.getByRole('navigation', { name: say('list.pages') }).count(), 0)
+    await itemCheckbox(page, 'Artigo 503').waitFor()
+    assert.equal(await page.getByRole('navigation', { name: translate('list.pages') }).count(), 0)
   })
 
   for (const [size, percent, height] of [
@@ -350,14 +350,14 @@ describe('the list in a browser', suiteOptions, () => {
       const { page } = await openList(t, site, { items, viewport: { width: 360, height } })
       await setTextSize(page, percent)
       for (const line of ['bolachas de aveia com pepitas de chocolate negro sem açúcar nem ovos', 'chá']) {
-        await quickField(page).fill(line)
-        await quickButton(page).click()
+        await quickEntryField(page).fill(line)
+        await quickEntryButton(page).click()
         await page.locator('toast-region p').getByText(line).waitFor()
         await page.locator('#items li', { hasText: line }).waitFor()
         await page.evaluate('scrollTo(0, 0)')
-        const needed = '.bar a, .bar summary, #quick textarea, #quick button'
-        assert.deepEqual(await coveredElements(page, height < 740 ? needed : `${needed}, .ways a`), [])
-        assert.deepEqual(await outgrownElements(page), [])
+        const controls = '.bar a, .bar summary, #quick textarea, #quick button'
+        assert.deepEqual(await findCoveredElements(page, height < 740 ? controls : `${controls}, .ways a`), [])
+        assert.deepEqual(await findOverflowingElements(page), [])
         const boxes = await page.evaluate<Record<'words' | 'note' | 'undo', Box>>(`(() => {
           const boxOf = element => element.getBoundingClientRect().toJSON()
           const [words, note, undo] = ['p', '.note', '.undo'].map(part =>
@@ -375,16 +375,16 @@ describe('the list in a browser', suiteOptions, () => {
         assert.ok(undo.width >= 44 && undo.height >= 44, JSON.stringify(undo))
         assert.ok(note.bottom <= height, JSON.stringify(note))
         await page.evaluate('scrollTo(0, document.body.scrollHeight)')
-        assert.deepEqual(await coveredElements(page, '#items li:last-child label, .foot button, .foot a'), [])
+        assert.deepEqual(await findCoveredElements(page, '#items li:last-child label, .foot button, .foot a'), [])
       }
     })
   }
 
   test('the last button beside a message is at its right edge, below the first one, too', async t => {
     const { page } = await openList(t, site, { viewport: { width: 360, height: 740 } })
-    await quickField(page).fill('sal e pimenta')
-    await quickButton(page).click()
-    await page.getByRole('button', { name: say('offer.isMany', { count: 2 }) }).waitFor()
+    await quickEntryField(page).fill('sal e pimenta')
+    await quickEntryButton(page).click()
+    await page.getByRole('button', { name: translate('offer.isMany', { count: 2 }) }).waitFor()
     const note = await page.locator('toast-region .note').boundingBox()
     const undo = await page.locator('toast-region .undo').boundingBox()
     assert.ok(note && undo && note.x + note.width - undo.x - undo.width <= 8, JSON.stringify([note, undo]))
@@ -404,7 +404,7 @@ describe('the list in a browser', suiteOptions, () => {
   test('two rows are seen while one writes on a phone, whose keyboard takes the lower half', async t => {
     const items = [{ tipo: 'Leite' }, { tipo: 'Pão' }]
     const { page } = await openList(t, site, { items, viewport: { width: 360, height: 400 } })
-    await quickField(page).click()
+    await quickEntryField(page).click()
     const second = await page.locator('#items li').nth(1).boundingBox()
     assert.ok(second && second.y + second.height <= 400, JSON.stringify(second))
   })
@@ -424,7 +424,7 @@ describe('the list in a browser', suiteOptions, () => {
     await page.keyboard.press('Tab')
     await page.keyboard.press('Escape')
     await menu.waitFor({ state: 'hidden' })
-    await seeFocus(opener)
+    await expectFocus(opener)
     await opener.click()
     await menu.waitFor()
     await page.mouse.click(20, 600)
@@ -442,7 +442,7 @@ describe('the list in a browser', suiteOptions, () => {
       const { page } = await openList(t, site, { viewport: { width, height: 740 } })
       await setTextSize(page, percent)
       await page.locator('.menu summary').click()
-      assert.deepEqual(await outgrownElements(page), [])
+      assert.deepEqual(await findOverflowingElements(page), [])
       for (const link of await page.locator('.menu li a:visible').all()) {
         await link.scrollIntoViewIfNeeded()
         const box = await link.boundingBox()
@@ -451,7 +451,7 @@ describe('the list in a browser', suiteOptions, () => {
       assert.equal(
         await page
           .locator('.bar')
-          .getByRole('link', { name: say('sharing.link') })
+          .getByRole('link', { name: translate('sharing.link') })
           .count(),
         1
       )
@@ -460,7 +460,7 @@ describe('the list in a browser', suiteOptions, () => {
 })
 
 /** The field is marked, and the text that describes it says `message`. */
-async function seeError(field: Locator, message: string): Promise<void> {
+async function expectFieldError(field: Locator, message: string): Promise<void> {
   await field.and(field.page().locator('[aria-invalid="true"]')).waitFor()
   const ids = (await field.getAttribute('aria-describedby'))?.split(' ') ?? []
   const texts = await Promise.all(ids.map(id => field.page().locator(`#${id}`).textContent()))

@@ -1,20 +1,28 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { join } from '../helper/invitations.ts'
+import { joinList } from '../helper/invitations.ts'
 import { type Client, eventually, signedIn } from '../helper.ts'
-import { browserSite, noteSaid, openPage, say, seeFocus, suiteOptions, tickBox } from './browser.ts'
+import {
+  BROWSER_SUITE_OPTIONS,
+  expectFocus,
+  itemCheckbox,
+  openPage,
+  recordAnnouncements,
+  sharedBrowserSite,
+  translate
+} from './browser.ts'
 
 const phone = { viewport: { width: 360, height: 740 }, isMobile: true, hasTouch: true }
 
-describe('a list that two people have open', suiteOptions, () => {
-  const site = browserSite()
+describe('a list that two people have open', BROWSER_SUITE_OPTIONS, () => {
+  const site = sharedBrowserSite()
 
   /** Ana's list, open in her browser, and Rui, who is on it. */
-  const two = async (t: Parameters<typeof openPage>[0], count: number) => {
+  const openSharedList = async (t: Parameters<typeof openPage>[0], count: number) => {
     const [ana, rui] = [await signedIn(t, site.server), await signedIn(t, site.server)]
     for (let n = 1; n <= count; n += 1) await ana.addItem({ tipo: `Produto ${n}` })
-    const base = await join(ana, rui)
+    const base = await joinList(ana, rui)
     const page = await openPage(t, site, { as: ana, ...phone })
     await page.goto('/carrinho/')
     return { ana, rui, base, page }
@@ -25,38 +33,38 @@ describe('a list that two people have open', suiteOptions, () => {
   }
 
   test('shows to each what the other does, and leaves focus and place alone', async t => {
-    const { ana, rui, base, page } = await two(t, 30)
-    const box = tickBox(page, 'Produto 5')
+    const { ana, rui, base, page } = await openSharedList(t, 30)
+    const box = itemCheckbox(page, 'Produto 5')
     await box.scrollIntoViewIfNeeded()
     await box.focus()
-    const place = () => box.evaluate(element => Math.round(element.getBoundingClientRect().top))
-    const before = await place()
-    const said = await noteSaid(page, '#others')
+    const getRowTop = () => box.evaluate(element => Math.round(element.getBoundingClientRect().top))
+    const before = await getRowTop()
+    const getAnnouncements = await recordAnnouncements(page, '#others')
     const [first] = await ana.items()
     await rui.postJson(`${base}/marcar`, { done: [first?.id], open: [] })
     await add(rui, base, 'Sal')
-    const at = performance.now()
+    const startedAt = performance.now()
     await page.locator('#items').getByText('Sal', { exact: true }).waitFor()
-    t.diagnostic(`seen after ${Math.round(performance.now() - at)} ms`)
-    await seeFocus(box)
-    assert.ok(Math.abs((await place()) - before) <= 1, 'the row is where it was')
-    for (const type of [/Sal/, /Produto 30/]) assert.match(await said(), type)
+    t.diagnostic(`seen after ${Math.round(performance.now() - startedAt)} ms`)
+    await expectFocus(box)
+    assert.ok(Math.abs((await getRowTop()) - before) <= 1, 'the row is where it was')
+    for (const type of [/Sal/, /Produto 30/]) assert.match(await getAnnouncements(), type)
   })
 
   test('stays where it is as what was ticked goes to the basket', async t => {
-    const { page } = await two(t, 40)
-    const top = () => page.evaluate<number>('Math.round(scrollY)')
+    const { page } = await openSharedList(t, 40)
+    const getScrollY = () => page.evaluate<number>('Math.round(scrollY)')
     for (const type of ['Produto 39', 'Produto 12']) {
-      await tickBox(page, type).tap()
-      const before = await top()
+      await itemCheckbox(page, type).tap()
+      const before = await getScrollY()
       await page.locator('.done').getByText(type, { exact: true }).waitFor()
       await page.waitForTimeout(300)
-      assert.equal(await top(), type === 'Produto 39' ? 0 : before, type)
+      assert.equal(await getScrollY(), type === 'Produto 39' ? 0 : before, type)
     }
   })
 
   test('tells nobody of what they did themselves, though its stream is faster than the list', async t => {
-    const { page } = await two(t, 2)
+    const { page } = await openSharedList(t, 2)
     await page.route(
       ({ pathname }) => pathname === '/carrinho/',
       async route => {
@@ -64,15 +72,15 @@ describe('a list that two people have open', suiteOptions, () => {
         await route.continue()
       }
     )
-    await tickBox(page, 'Produto 1').tap()
-    await page.getByRole('button', { name: say('undo.button') }).tap()
-    await page.getByText(say('undo.done')).waitFor()
-    await eventually(async () => assert.ok(!(await tickBox(page, 'Produto 1').isChecked())))
+    await itemCheckbox(page, 'Produto 1').tap()
+    await page.getByRole('button', { name: translate('undo.button') }).tap()
+    await page.getByText(translate('undo.done')).waitFor()
+    await eventually(async () => assert.ok(!(await itemCheckbox(page, 'Produto 1').isChecked())))
     assert.equal(await page.locator('#others').textContent(), '')
   })
 
   test('takes no tap that was meant for a row which has just moved', async t => {
-    const { rui, base, page } = await two(t, 3)
+    const { rui, base, page } = await openSharedList(t, 3)
     // A finger that comes down as the list changes under it.
     const tapped = page.evaluate(`new Promise(done => new MutationObserver(() => {
       const label = document.querySelector('#items li label')
@@ -84,7 +92,7 @@ describe('a list that two people have open', suiteOptions, () => {
     }).observe(document.getElementById('others'), { childList: true }))`)
     await add(rui, base, 'Sal')
     assert.equal(await tapped, 'Sal')
-    const row = tickBox(page, 'Sal')
+    const row = itemCheckbox(page, 'Sal')
     assert.ok(!(await row.isChecked()))
     await page.waitForTimeout(500)
     await page.locator('#items li label').first().tap()
@@ -92,14 +100,14 @@ describe('a list that two people have open', suiteOptions, () => {
   })
 
   test('goes from who is taken off it', async t => {
-    const { ana, rui, base } = await two(t, 1)
+    const { ana, rui, base } = await openSharedList(t, 1)
     const page = await openPage(t, site, { as: rui })
     await page.goto(`${base}/`)
-    await tickBox(page, 'Produto 1').waitFor()
+    await itemCheckbox(page, 'Produto 1').waitFor()
     const [row] = await site.database.query('select id_cliente from clientes where email = ?', [rui.account.email])
     await ana.get('/carrinho/partilhar')
     const form = { id: String(row?.id_cliente), role: 'none', operation: ana.hidden('operation') ?? '' }
     assert.equal((await ana.post('/carrinho/partilhar/papel', form)).status, 303)
-    await page.getByText(say('listGone.title')).waitFor()
+    await page.getByText(translate('listGone.title')).waitFor()
   })
 })

@@ -3,55 +3,55 @@ import { describe, test } from 'node:test'
 import type { Route } from 'playwright-core'
 import { eventually } from '../helper.ts'
 import {
-  browserSite,
-  pressInPanel,
+  BROWSER_SUITE_OPTIONS,
+  clickItemAction,
+  expectListRows,
+  expectOutboxDrained,
+  expectSavedItems,
+  itemCheckbox,
   removeItem,
-  say,
-  seeList,
-  seeNothingWaits,
-  seeSaved,
-  suiteOptions,
-  tickBox
+  sharedBrowserSite,
+  translate
 } from './browser.ts'
 import {
-  add,
-  disconnect,
+  clickButton,
+  dropAllRequests,
+  expectPendingCount,
   openBehindProxy,
-  openCached,
-  press,
-  seeWaiting,
-  syncInBackground,
+  openCachedPage,
+  submitQuickEntry,
+  triggerBackgroundSync,
   waitUntilTappable
 } from './outbox.ts'
 
-describe('the offline copy', suiteOptions, () => {
-  const site = browserSite()
+describe('the offline copy', BROWSER_SUITE_OPTIONS, () => {
+  const site = sharedBrowserSite()
 
   test('has a change that was confirmed just before the page closed', async t => {
     const { page, client, proxy } = await openBehindProxy(t, site, { serviceWorkers: 'allow' })
     proxy.intercept(({ method }) => (method === 'GET' ? 'drop' : undefined))
-    await pressInPanel(page, 'Ovos', 'list.more')
-    await page.getByText(say('list.js.counted', { type: 'Ovos', amount: '6' })).waitFor()
+    await clickItemAction(page, 'Ovos', 'list.more')
+    await page.getByText(translate('list.js.counted', { type: 'Ovos', amount: '6' })).waitFor()
     await page.close()
     const reopened = await page.context().newPage()
-    await openCached(reopened)
-    await seeList(reopened, ['6 Ovos Mercado', '5 Leite Mercado', '5 Pão Mercado', '5 Sal Mercado'])
-    await seeSaved(client, ['5 Sal', '5 Pão', '5 Leite', '6 Ovos'])
+    await openCachedPage(reopened)
+    await expectListRows(reopened, ['6 Ovos Mercado', '5 Leite Mercado', '5 Pão Mercado', '5 Sal Mercado'])
+    await expectSavedItems(client, ['5 Sal', '5 Pão', '5 Leite', '6 Ovos'])
   })
 
   test('has the changes that the service worker sent', async t => {
     const { page, client, proxy } = await openBehindProxy(t, site, { serviceWorkers: 'allow' })
-    disconnect(proxy)
-    await tickBox(page, 'Leite').click()
-    await add(page, '2 peras')
-    await seeWaiting(page, 2)
+    dropAllRequests(proxy)
+    await itemCheckbox(page, 'Leite').click()
+    await submitQuickEntry(page, '2 peras')
+    await expectPendingCount(page, 2)
     await page.goto('about:blank')
     proxy.intercept(({ method }) => (method === 'GET' ? 'drop' : undefined))
-    await syncInBackground(page, proxy.url)
-    await seeSaved(client, ['5 Sal', '5 Pão', '✓ 5 Leite', '5 Ovos', '2 peras'])
-    await openCached(page)
-    await seeList(page, [
-      `2 peras ${say('list.js.latest')}`,
+    await triggerBackgroundSync(page, proxy.url)
+    await expectSavedItems(client, ['5 Sal', '5 Pão', '✓ 5 Leite', '5 Ovos', '2 peras'])
+    await openCachedPage(page)
+    await expectListRows(page, [
+      `2 peras ${translate('list.js.latest')}`,
       '5 Ovos Mercado',
       '5 Pão Mercado',
       '5 Sal Mercado',
@@ -68,37 +68,37 @@ describe('the offline copy', suiteOptions, () => {
     }
     await page.route('**/quantidade', loseResponse, { times: 1 })
     await removeItem(page, 'Sal')
-    await page.getByText(say('list.js.removed', { type: 'Sal' })).waitFor()
+    await page.getByText(translate('list.js.removed', { type: 'Sal' })).waitFor()
     await page.locator('#items li', { hasText: 'Sal' }).waitFor({ state: 'detached' })
     proxy.intercept(({ url }) => (url?.endsWith('/anular') ? 'drop' : undefined))
-    await press(page.locator('toast-region'), say('undo.button'))
-    await tickBox(page, 'Sal').waitFor()
+    await clickButton(page.locator('toast-region'), translate('undo.button'))
+    await itemCheckbox(page, 'Sal').waitFor()
     proxy.intercept()
-    await seeNothingWaits(page)
+    await expectOutboxDrained(page)
 
     await waitUntilTappable(page)
-    await pressInPanel(page, 'Ovos', 'list.more')
-    await seeSaved(client, ['5 Sal', '5 Pão', '5 Leite', '6 Ovos'])
-    await seeWaiting(page, 1)
+    await clickItemAction(page, 'Ovos', 'list.more')
+    await expectSavedItems(client, ['5 Sal', '5 Pão', '5 Leite', '6 Ovos'])
+    await expectPendingCount(page, 1)
     await page.reload()
-    await seeWaiting(page, 1)
-    await seeList(page, ['6 Ovos Mercado', '5 Leite Mercado', '5 Pão Mercado', '5 Sal Mercado'])
+    await expectPendingCount(page, 1)
+    await expectListRows(page, ['6 Ovos Mercado', '5 Leite Mercado', '5 Pão Mercado', '5 Sal Mercado'])
   })
 
   test('opens from the home page, and is filtered by shop', async t => {
-    const shops = [{ tipo: 'Pão', local: 'Padaria' }, { tipo: 'Sal', local: '' }, { tipo: 'Leite' }]
-    const { page, client, proxy } = await openBehindProxy(t, site, { items: shops, serviceWorkers: 'allow' })
-    const all = ['5 Sal Em qualquer loja', '5 Leite Mercado', '5 Pão Padaria']
-    disconnect(proxy)
-    await openCached(page, '/')
-    await seeList(page, all)
+    const items = [{ tipo: 'Pão', local: 'Padaria' }, { tipo: 'Sal', local: '' }, { tipo: 'Leite' }]
+    const { page, client, proxy } = await openBehindProxy(t, site, { items: items, serviceWorkers: 'allow' })
+    const allRows = ['5 Sal Em qualquer loja', '5 Leite Mercado', '5 Pão Padaria']
+    dropAllRequests(proxy)
+    await openCachedPage(page, '/')
+    await expectListRows(page, allRows)
     await page.locator('#ways').getByRole('link', { name: 'Padaria' }).click()
-    await seeList(page, ['5 Pão Padaria', '5 Sal Em qualquer loja'])
+    await expectListRows(page, ['5 Pão Padaria', '5 Sal Em qualquer loja'])
     await page.locator('#ways [aria-current]').getByText('Padaria').waitFor()
-    await add(page, 'broa')
-    await seeWaiting(page, 1)
-    await page.getByRole('link', { name: say('list.allShops') }).click()
-    await seeList(page, [`1 broa ${say('list.js.unsent')}`, ...all])
+    await submitQuickEntry(page, 'broa')
+    await expectPendingCount(page, 1)
+    await page.getByRole('link', { name: translate('list.allShops') }).click()
+    await expectListRows(page, [`1 broa ${translate('list.js.unsent')}`, ...allRows])
     proxy.intercept()
     await eventually(async () =>
       assert.equal((await client.items()).find(({ tipo }) => tipo === 'broa')?.local, 'Padaria')

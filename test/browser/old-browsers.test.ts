@@ -4,70 +4,70 @@ import { join } from 'node:path'
 import { describe, type TestContext, test } from 'node:test'
 import { type Node, parse, tokenizer } from 'acorn'
 import type { Page } from 'playwright-core'
-import { root, tcpProxy } from '../helper.ts'
+import { REPO_ROOT, startTcpProxy } from '../helper.ts'
 import {
   addItem,
-  browserSite,
-  isMarked,
-  lineOf,
+  BROWSER_SUITE_OPTIONS,
+  expectFocus,
+  expectListRows,
+  expectSavedItems,
+  isWindowMarked,
   markWindow,
-  openFields,
+  openAddItemForm,
   openList,
   openPage,
   quantityField,
-  quickButton,
-  quickField,
+  quickEntryButton,
+  quickEntryField,
   removeItem,
-  say,
-  seeFocus,
-  seeList,
-  seeSaved,
-  suiteOptions
+  sharedBrowserSite,
+  toQuickEntryLine,
+  translate
 } from './browser.ts'
-import { missingInterfaces, missingStyles, oldestSyntax, takeAway } from './old-browsers.ts'
+import { findUnsupportedCss, MAX_ECMA_VERSION, removeBrowserApis, UNSUPPORTED_API_PATHS } from './old-browsers.ts'
 
-const assets = join(root, 'dist/static')
-const read = (name: string) => readFileSync(join(assets, name), 'utf8')
-const named = (ending: string) => readdirSync(assets).filter(name => name.endsWith(ending))
+const assets = join(REPO_ROOT, 'dist/static')
+const readAsset = (name: string) => readFileSync(join(assets, name), 'utf8')
+const listAssets = (extension: string) => readdirSync(assets).filter(name => name.endsWith(extension))
 
-describe('phones five years old', suiteOptions, () => {
-  const site = browserSite()
+describe('phones five years old', BROWSER_SUITE_OPTIONS, () => {
+  const site = sharedBrowserSite()
   const milk = { type: 'Leite', quantity: '6', shop: 'Mercado' }
 
   const openOldList = async (t: TestContext, options: Parameters<typeof openList>[2] = {}) => {
     const opened = await openList(t, site, options)
-    await makeOld(opened.page)
+    await emulateOldBrowser(opened.page)
     await opened.page.reload()
-    await seeWhatIsMissing(opened.page)
+    await assertOldBrowserEmulated(opened.page)
     return opened
   }
 
   test('the list adds, says what is wrong, and deletes, without a reload', async t => {
     const { page } = await openOldList(t)
     await markWindow(page)
-    await quickButton(page).click()
-    await page.getByText(say('field.required')).waitFor()
-    await seeFocus(quickField(page))
+    await quickEntryButton(page).click()
+    await page.getByText(translate('field.required')).waitFor()
+    await expectFocus(quickEntryField(page))
     await addItem(page, milk)
     await page.locator('toast-region').getByText('Leite').waitFor()
     await addItem(page, { type: 'Pão', shop: 'Padaria' })
-    await seeList(page, ['6 Leite Mercado', '1 Pão Padaria'])
+    await expectListRows(page, ['6 Leite Mercado', '1 Pão Padaria'])
     await removeItem(page, 'Pão')
-    await page.getByText(say('list.js.removed', { type: 'Pão' })).waitFor()
+    await page.getByText(translate('list.js.removed', { type: 'Pão' })).waitFor()
     await removeItem(page, 'Leite')
-    await page.getByText(say('list.empty.title')).waitFor()
-    assert.ok(await isMarked(page), 'the page was reloaded')
-    await openFields(page)
+    await page.getByText(translate('list.empty.title')).waitFor()
+    assert.ok(await isWindowMarked(page), 'the page was reloaded')
+    await openAddItemForm(page)
     await page.locator('.step[data-step="1"][aria-hidden="true"]').click()
     assert.equal(await quantityField(page).inputValue(), '2')
   })
 
   test('with a bad signal the list keeps trying to add and to delete, and loses nothing', async t => {
-    const proxy = await tcpProxy(t, site.server.port)
+    const proxy = await startTcpProxy(t, site.server.port)
     const { page, client } = await openOldList(t, {
       items: [{ tipo: 'Sal' }],
       baseURL: `http://127.0.0.1:${proxy.port}`,
-      losesConnections: true
+      allowsNetworkErrors: true
     })
     await proxy.cut()
     await addItem(page, milk)
@@ -75,23 +75,23 @@ describe('phones five years old', suiteOptions, () => {
     await page.locator('#items .going', { hasText: 'Sal' }).waitFor()
     await page.locator('#items .unsent', { hasText: 'Leite' }).waitFor()
     await proxy.restore()
-    await seeList(page, ['6 Leite Mercado'])
-    await seeSaved(client, ['6 Leite'])
+    await expectListRows(page, ['6 Leite Mercado'])
+    await expectSavedItems(client, ['6 Leite'])
   })
 
   test('an answer that never comes is given up, and asked for again', async t => {
     const { page } = await openOldList(t)
-    let asked = 0
+    let requestCount = 0
     await page.route('/carrinho/', route => {
-      asked += 1
+      requestCount += 1
       // The first is left hanging, as a dead balancer does.
-      return asked > 1 ? route.fallback() : undefined
+      return requestCount > 1 ? route.fallback() : undefined
     })
     await page.clock.install()
     await addItem(page, milk)
-    for (let step = 0; step < 30 && asked < 2; step += 1) await page.clock.runFor(1_000)
+    for (let step = 0; step < 30 && requestCount < 2; step += 1) await page.clock.runFor(1_000)
     await page.clock.resume()
-    await seeList(page, ['6 Leite Mercado'])
+    await expectListRows(page, ['6 Leite Mercado'])
   })
 
   test('a form that could not be delivered sends itself again', async t => {
@@ -106,18 +106,18 @@ describe('phones five years old', suiteOptions, () => {
       const body = (await response.text()).replace('<send-again>', '<send-again after="1">')
       return route.fulfill({ response, body })
     })
-    await quickField(page).fill(lineOf(milk))
+    await quickEntryField(page).fill(toQuickEntryLine(milk))
     await page.evaluate('document.getElementById("quick").submit()')
-    await page.getByRole('button', { name: say('resend.submit') }).waitFor()
-    await seeList(page, ['6 Leite Mercado'])
+    await page.getByRole('button', { name: translate('resend.submit') }).waitFor()
+    await expectListRows(page, ['6 Leite Mercado'])
     assert.equal(posts, 2)
   })
 
   test('the page for demonstrations measures and writes', async t => {
     const page = await openPage(t, site)
-    await makeOld(page)
+    await emulateOldBrowser(page)
     await page.goto('/cluster')
-    await seeWhatIsMissing(page)
+    await assertOldBrowserEmulated(page)
     await page.locator('#pulse[data-state="good"]').waitFor()
     await page.locator('#write').click()
     await page.locator('#ledger .verdict[data-verdict="good"]').waitFor()
@@ -126,12 +126,12 @@ describe('phones five years old', suiteOptions, () => {
 
 describe('what is delivered', () => {
   test('has no syntax that the oldest browsers do not read', () => {
-    const scripts = named('.js')
+    const scripts = listAssets('.js')
     assert.ok(scripts.length > 0)
     for (const name of scripts) {
-      const text = read(name)
-      parse(text, { ecmaVersion: oldestSyntax, sourceType: 'module' })
-      for (const { value } of tokenizer(text, { ecmaVersion: oldestSyntax, sourceType: 'module' }) as Iterable<
+      const text = readAsset(name)
+      parse(text, { ecmaVersion: MAX_ECMA_VERSION, sourceType: 'module' })
+      for (const { value } of tokenizer(text, { ecmaVersion: MAX_ECMA_VERSION, sourceType: 'module' }) as Iterable<
         Node & { value?: { pattern?: string } }
       >) {
         assert.doesNotMatch(value?.pattern ?? '', /\(\?<[=!]/, `${name}: Safari looks behind from 16.4 on`)
@@ -140,7 +140,7 @@ describe('what is delivered', () => {
   })
 
   /** Without them a page looks plainer, and nothing moves, overlaps or is cut off. */
-  const harmless = [
+  const harmlessFeatures = [
     ':focus-visible',
     'appearance', // known there by its older name
     'color-scheme',
@@ -159,26 +159,26 @@ describe('what is delivered', () => {
   ]
 
   test('has no styles that the oldest browsers miss', () => {
-    const sheets = named('.css')
+    const sheets = listAssets('.css')
     assert.ok(sheets.length > 0)
-    const found = new Set(sheets.flatMap(name => missingStyles(read(name))))
-    assert.deepEqual([...found].sort(), [...harmless].sort())
+    const found = new Set(sheets.flatMap(name => findUnsupportedCss(readAsset(name))))
+    assert.deepEqual([...found].sort(), [...harmlessFeatures].sort())
   })
 })
 
-const makeOld = (page: Page): Promise<unknown> => page.addInitScript(takeAway, missingInterfaces)
+const emulateOldBrowser = (page: Page): Promise<unknown> => page.addInitScript(removeBrowserApis, UNSUPPORTED_API_PATHS)
 
 /** That the page is as old as it says. */
-async function seeWhatIsMissing(page: Page): Promise<void> {
-  const there = await page.evaluate(`[
+async function assertOldBrowserEmulated(page: Page): Promise<void> {
+  const isPresent = await page.evaluate(`[
     'timeout' in AbortSignal, 'any' in AbortSignal, 'hasOwn' in Object, 'at' in Array.prototype, 'findLast' in Array.prototype,
     'structuredClone' in window, 'randomUUID' in crypto, 'requestSubmit' in HTMLFormElement.prototype,
     'ariaHidden' in Element.prototype, typeof SubmitEvent === 'function', 'submitter' in Event.prototype,
     'showModal' in document.createElement('dialog'), 'inert' in document.body, 'setHTMLUnsafe' in document.body
   ]`)
   assert.deepEqual(
-    there,
-    Array.from(there as boolean[], () => false)
+    isPresent,
+    Array.from(isPresent as boolean[], () => false)
   )
   assert.deepEqual(
     await page.evaluate(

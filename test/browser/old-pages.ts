@@ -9,7 +9,7 @@ import type { Account, Client } from '../helper.ts'
  * has "Leite" and "Pão" on it, and what its page asks for. Made by checking the commit out, starting it, saving `/carrinho/` and
  * the files of `dist/static` that it names, and putting `~…~` where another account's page has something else.
  */
-const FOLDER = join(import.meta.dirname, 'old-pages')
+const OLD_PAGES_DIR = join(import.meta.dirname, 'old-pages')
 
 interface OldItem {
   id: number
@@ -25,18 +25,18 @@ export async function openOldPage(
   path: string,
   file: string
 ): Promise<void> {
-  const folder = join(FOLDER, commit)
+  const folder = join(OLD_PAGES_DIR, commit)
   const scripts = readdirSync(folder).filter(name => name.endsWith('.js'))
   await client.get('/carrinho/')
   const account = / data-user="(\d+)"/.exec(client.page)?.[1] ?? ''
   const items = (await client.items()) as unknown as OldItem[]
-  const idOf = (tipo: string) => String(items.find(item => item.tipo === tipo)?.id)
+  const findId = (tipo: string) => String(items.find(item => item.tipo === tipo)?.id)
   const html = readFileSync(join(folder, file), 'utf8')
     .replaceAll('~token~', client.csrf() ?? '')
     .replaceAll('~key~', randomUUID())
     .replaceAll('~account~', account)
     .replaceAll('~version~', String(items.find(({ tipo }) => tipo === 'Pão')?.version))
-    .replace(/~(Leite|Pão)~/g, (_, tipo: string) => idOf(tipo))
+    .replace(/~(Leite|Pão)~/g, (_, tipo: string) => findId(tipo))
     // Of the other files it needs none.
     .replace(/<link [^>]*>/g, '')
   for (const name of scripts) {

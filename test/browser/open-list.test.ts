@@ -1,30 +1,37 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { describe, type TestContext, test } from 'node:test'
-import { join, setRole } from '../helper/invitations.ts'
+import { joinList, setRole } from '../helper/invitations.ts'
 import { signedIn } from '../helper.ts'
 import {
-  browserSite,
+  BROWSER_SUITE_OPTIONS,
+  expectListRows,
+  itemCheckbox,
   openList,
   openPage,
-  openStreaming,
-  quickField,
-  say,
-  seeList,
-  suiteOptions,
-  tickBox
+  openWithEventStream,
+  quickEntryField,
+  sharedBrowserSite,
+  translate
 } from './browser.ts'
-import { accountOf, add, notice, openBehindProxy, press, storeEntries } from './outbox.ts'
+import {
+  clickButton,
+  getPageAccountId,
+  noticeWithText,
+  openBehindProxy,
+  submitQuickEntry,
+  writeOutboxEntries
+} from './outbox.ts'
 
-describe('an open list', suiteOptions, () => {
-  const site = browserSite()
+describe('an open list', BROWSER_SUITE_OPTIONS, () => {
+  const site = sharedBrowserSite()
 
   async function openAsMember(t: TestContext) {
     const [owner, member] = [await signedIn(t, site.server), await signedIn(t, site.server)]
     await owner.addItem({ tipo: 'Chá' })
-    const base = await join(owner, member)
+    const base = await joinList(owner, member)
     const page = await openPage(t, site, { as: member })
-    await openStreaming(page, `${base}/`)
+    await openWithEventStream(page, `${base}/`)
     return { page, owner, member }
   }
 
@@ -32,32 +39,32 @@ describe('an open list', suiteOptions, () => {
     const { page, client, proxy } = await openBehindProxy(t, site)
     await client.logout()
     proxy.intercept()
-    await notice(page, say('list.js.signedOut')).getByRole('link').click()
+    await noticeWithText(page, translate('list.js.signedOut')).getByRole('link').click()
     await page.waitForURL('**/login?next=%2Fcarrinho%2F')
   })
 
   test('stays live although no script but the first could be loaded', async t => {
     const client = await signedIn(t, site.server)
-    const page = await openPage(t, site, { as: client, losesConnections: true })
+    const page = await openPage(t, site, { as: client, allowsNetworkErrors: true })
     await page.route(/\/static\/(?!app\.).*\.js$/, route => route.abort())
     await page.goto('/carrinho/')
     await client.addItem({ tipo: 'Chá' })
-    await tickBox(page, 'Chá').waitFor()
+    await itemCheckbox(page, 'Chá').waitFor()
   })
 
   test('returns to the server’s rows after a receipt of an addition that changed nothing', async t => {
     const { page, client } = await openList(t, site, { items: [{ tipo: 'Sal', local: 'Lidl' }, { tipo: 'Chá' }] })
-    await openStreaming(page, '/carrinho/?loja=Lidl')
+    await openWithEventStream(page, '/carrinho/?loja=Lidl')
     const tea = (await client.items()).find(({ tipo }) => tipo === 'Chá')
     const rows = [{ name: 'Chá', thousandths: 5000, unit: '', outcome: 'present' }]
     const outcome = { isAccepted: true, at: Date.now(), json: { status: 'again', ids: [tea?.id], rows } }
-    const account = `receipt:${await accountOf(page)}`
+    const account = `receipt:${await getPageAccountId(page)}`
     const addition = { key: randomUUID(), list: '/carrinho', action: '', fields: {}, name: 'Chá', hasWaited: true }
-    await storeEntries(page, [{ ...addition, account, outcome, refusal: '' }])
+    await writeOutboxEntries(page, [{ ...addition, account, outcome, refusal: '' }])
     const refreshed = page.waitForResponse('**/carrinho/?loja=Lidl')
     await page.evaluate("dispatchEvent(new Event('pageshow'))")
     await refreshed
-    await seeList(page, ['5 Sal Lidl'])
+    await expectListRows(page, ['5 Sal Lidl'])
   })
 
   test('follows a new name and a new role', async t => {
@@ -66,28 +73,28 @@ describe('an open list', suiteOptions, () => {
     await owner.post('/carrinho/nome', { name: 'Casa' })
     await page.getByRole('heading', { level: 1, name: 'Casa' }).waitFor()
     await setRole(owner, member, 'reader')
-    await page.getByText(say('sharing.readOnly')).waitFor()
+    await page.getByText(translate('sharing.readOnly')).waitFor()
     await setRole(owner, member, 'writer')
-    await quickField(page).waitFor()
+    await quickEntryField(page).waitFor()
   })
 
   test('keeps what a removed member has just written, as a notice on their own list', async t => {
     const [owner, member] = [await signedIn(t, site.server), await signedIn(t, site.server)]
-    const base = await join(owner, member)
-    const page = await openPage(t, site, { as: member, isDeaf: true })
+    const base = await joinList(owner, member)
+    const page = await openPage(t, site, { as: member, blocksEventStream: true })
     await page.goto(`${base}/`)
     await setRole(owner, member, 'none')
-    await add(page, '12 peras')
-    await page.getByText(say('listClosed.text')).first().waitFor()
-    await page.getByRole('link', { name: say('error.lists') }).waitFor()
+    await submitQuickEntry(page, '12 peras')
+    await page.getByText(translate('listClosed.text')).first().waitFor()
+    await page.getByRole('link', { name: translate('error.lists') }).waitFor()
     await page.goto('/carrinho/')
-    await press(notice(page, '12 peras'), say('list.js.rewrite'))
-    assert.equal(await quickField(page).inputValue(), '12 peras')
+    await clickButton(noticeWithText(page, '12 peras'), translate('list.js.rewrite'))
+    assert.equal(await quickEntryField(page).inputValue(), '12 peras')
   })
 
   test('does not tell a removed member that they can restore it', async t => {
     const { page, owner, member } = await openAsMember(t)
     await setRole(owner, member, 'none')
-    await page.getByText(say('listClosed.text')).waitFor()
+    await page.getByText(translate('listClosed.text')).waitFor()
   })
 })

@@ -2,226 +2,230 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { describe, test } from 'node:test'
 import type { Route } from 'playwright-core'
-import { httpProxy } from '../helper/http-proxy.ts'
-import { join, setRole } from '../helper/invitations.ts'
-import { cli, restoredBackup, signedIn, startServer } from '../helper.ts'
+import { startHttpProxy } from '../helper/http-proxy.ts'
+import { joinList, setRole } from '../helper/invitations.ts'
+import { backUpAndRestore, runCli, signedIn, startServer } from '../helper.ts'
 import {
-  axeFindings,
-  browserSite,
-  noteSaid,
+  BROWSER_SUITE_OPTIONS,
+  expectListRows,
+  expectOutboxDrained,
+  expectSavedItems,
+  expectSentSummary,
+  findAxeViolations,
+  itemCheckbox,
   openList,
-  quickField,
+  quickEntryField,
+  recordAnnouncements,
   removeItem,
-  say,
-  seeList,
-  seeNothingWaits,
-  seeSaved,
-  seeSent,
-  suiteOptions,
-  tickBox
+  sharedBrowserSite,
+  translate
 } from './browser.ts'
 import {
-  accountOf,
-  add,
-  disconnect,
-  items,
-  notice,
+  clickButton,
+  dropAllRequests,
+  expectPendingCount,
+  getPageAccountId,
+  noticeWithText,
   openBehindProxy,
-  press,
-  readEntries,
-  seeWaiting,
-  storeEntries,
-  syncInBackground,
-  waitUntilTappable
+  readOutboxEntries,
+  SAMPLE_ITEMS,
+  submitQuickEntry,
+  triggerBackgroundSync,
+  waitUntilTappable,
+  writeOutboxEntries
 } from './outbox.ts'
 
 const untouched = ['5 Sal', '5 Pão', '5 Leite', '5 Ovos']
 
-describe('the outcome of a waiting change', suiteOptions, () => {
-  const site = browserSite()
+describe('the outcome of a waiting change', BROWSER_SUITE_OPTIONS, () => {
+  const site = sharedBrowserSite()
 
   for (const sender of ['the page', 'the service worker']) {
     test(`a quantity that was not added stays a question across reloads, when ${sender} sent it`, async t => {
       const { page, client, proxy } = await openBehindProxy(t, site, { serviceWorkers: 'allow' })
-      disconnect(proxy)
-      await add(page, '12 peras')
-      await seeWaiting(page, 1)
-      await add(page, 'doce')
-      await seeWaiting(page, 2)
+      dropAllRequests(proxy)
+      await submitQuickEntry(page, '12 peras')
+      await expectPendingCount(page, 1)
+      await submitQuickEntry(page, 'doce')
+      await expectPendingCount(page, 2)
       await client.addItem({ tipo: 'peras', quantidade: 2 })
       if (sender !== 'the page') await page.goto('about:blank')
       proxy.intercept()
-      if (sender === 'the page') await seeSent(page, 2, 1)
-      else await syncInBackground(page, proxy.url)
-      await seeSaved(client, [...untouched, '2 peras', '1 doce'])
+      if (sender === 'the page') await expectSentSummary(page, 2, 1)
+      else await triggerBackgroundSync(page, proxy.url)
+      await expectSavedItems(client, [...untouched, '2 peras', '1 doce'])
 
       await page.goto('/carrinho/')
-      const question = notice(page, say('flash.againAmount', { type: 'peras', amount: '2' }))
+      const question = noticeWithText(page, translate('flash.againAmount', { type: 'peras', amount: '2' }))
       await question.waitFor()
-      assert.deepEqual(await axeFindings(page), [])
-      await press(question, say('offer.quantity', { amount: '12' }))
-      await seeSaved(client, [...untouched, '12 peras', '1 doce'])
+      assert.deepEqual(await findAxeViolations(page), [])
+      await clickButton(question, translate('offer.quantity', { amount: '12' }))
+      await expectSavedItems(client, [...untouched, '12 peras', '1 doce'])
       await question.waitFor({ state: 'detached' })
     })
   }
 
   test('every change that was counted as waiting is counted as sent', async t => {
     const { page, proxy } = await openBehindProxy(t, site)
-    disconnect(proxy)
-    await tickBox(page, 'Leite').click()
-    await seeWaiting(page, 1)
-    const said = await noteSaid(page, 'outbox-state')
+    dropAllRequests(proxy)
+    await itemCheckbox(page, 'Leite').click()
+    await expectPendingCount(page, 1)
+    const getAnnouncements = await recordAnnouncements(page, 'outbox-state')
     // The second tick is made while the first one's successful try is under way, so no try of its own fails.
     const isTicked = new Promise<void>(resolve => {
       const tickBread = async (route: Route) => {
         proxy.intercept()
-        await tickBox(page, 'Pão').click()
+        await itemCheckbox(page, 'Pão').click()
         await route.continue().then(resolve)
       }
       void page.route('**/marcar', tickBread, { times: 1 })
     })
     await isTicked
-    await seeNothingWaits(page)
-    const texts = (await said()).split('\n')
-    const [one, two] = [1, 2].map(count => say('list.js.sent', { sent: count, saved: count }))
-    const expected = texts.includes(say('list.js.unsentCount', { count: 2 })) ? [two] : [one, two]
+    await expectOutboxDrained(page)
+    const texts = (await getAnnouncements()).split('\n')
+    const [oneSent, twoSent] = [1, 2].map(count => translate('list.js.sent', { sent: count, saved: count }))
+    const expected = texts.includes(translate('list.js.unsentCount', { count: 2 })) ? [twoSent] : [oneSent, twoSent]
     assert.ok(expected.includes(texts.findLast(Boolean)), texts.join(' → '))
   })
 
   test('signing out deletes the receipts, and keeps what waits', async t => {
     const { page, client, proxy } = await openBehindProxy(t, site)
-    await tickBox(page, 'Leite').click()
-    await seeSaved(client, ['5 Sal', '5 Pão', '✓ 5 Leite', '5 Ovos'])
-    await seeNothingWaits(page)
+    await itemCheckbox(page, 'Leite').click()
+    await expectSavedItems(client, ['5 Sal', '5 Pão', '✓ 5 Leite', '5 Ovos'])
+    await expectOutboxDrained(page)
     proxy.intercept(({ url }) => (url?.endsWith('/marcar') ? 'drop' : undefined))
-    await tickBox(page, 'Pão').click()
-    await seeWaiting(page, 1)
+    await itemCheckbox(page, 'Pão').click()
+    await expectPendingCount(page, 1)
     await page.goto('/logout')
-    const signOut = page.locator('main').getByRole('button', { name: say('nav.logout') })
+    const signOut = page.locator('main').getByRole('button', { name: translate('nav.logout') })
     await signOut.click()
-    await page.getByText(say('logout.waiting')).waitFor()
+    await page.getByText(translate('logout.waiting')).waitFor()
     await signOut.click()
     await page.waitForURL(url => url.pathname !== '/logout')
     assert.deepEqual(
-      (await readEntries(page)).map(({ name }) => name),
+      (await readOutboxEntries(page)).map(({ name }) => name),
       ['Pão']
     )
   })
 
   test('a question and a rejection outlast the next toast, also online', async t => {
-    const { page, client } = await openList(t, site, { items, isDeaf: true })
+    const { page, client } = await openList(t, site, { items: SAMPLE_ITEMS, blocksEventStream: true })
     await client.postJson('/apagar_artigo', { id: (await client.items()).find(({ tipo }) => tipo === 'Sal')?.id })
-    await tickBox(page, 'Sal').click()
-    await notice(page, 'Sal').waitFor()
-    await add(page, '12 Ovos')
-    await notice(page, 'Ovos').waitFor()
-    await add(page, 'doce')
-    await page.getByText(say('flash.added', { type: 'doce' })).waitFor()
+    await itemCheckbox(page, 'Sal').click()
+    await noticeWithText(page, 'Sal').waitFor()
+    await submitQuickEntry(page, '12 Ovos')
+    await noticeWithText(page, 'Ovos').waitFor()
+    await submitQuickEntry(page, 'doce')
+    await page.getByText(translate('flash.added', { type: 'doce' })).waitFor()
     assert.equal(await page.locator('#questions .wrong').count(), 2)
-    await press(notice(page, 'Ovos'), say('pending.leave'))
-    await notice(page, 'Ovos').waitFor({ state: 'detached' })
-    await seeSaved(client, ['5 Pão', '5 Leite', '5 Ovos', '1 doce'])
+    await clickButton(noticeWithText(page, 'Ovos'), translate('pending.leave'))
+    await noticeWithText(page, 'Ovos').waitFor({ state: 'detached' })
+    await expectSavedItems(client, ['5 Pão', '5 Leite', '5 Ovos', '1 doce'])
   })
 
   test('a new change of an item waits behind one that is held for its age, and other items go on', async t => {
-    const { page, client } = await openList(t, site, { items })
+    const { page, client } = await openList(t, site, { items: SAMPLE_ITEMS })
     const id = String((await client.items()).find(({ tipo }) => tipo === 'Leite')?.id)
     const held = {
       key: randomUUID(),
-      account: await accountOf(page),
+      account: await getPageAccountId(page),
       list: '/carrinho',
       action: 'marcar',
       fields: { done: id }
     }
-    await storeEntries(page, [{ ...held, name: 'Leite', at: Date.now() - 13 * 3_600_000, hasWaited: true }])
+    await writeOutboxEntries(page, [{ ...held, name: 'Leite', at: Date.now() - 13 * 3_600_000, hasWaited: true }])
     await page.reload()
-    const question = notice(page, say('list.js.old', { count: 1 }))
+    const question = noticeWithText(page, translate('list.js.old', { count: 1 }))
     await question.waitFor()
     await waitUntilTappable(page)
-    await tickBox(page, 'Leite').uncheck()
-    await tickBox(page, 'Pão').check()
-    await seeSaved(client, ['5 Sal', '✓ 5 Pão', '5 Leite', '5 Ovos'])
-    await press(question, say('list.js.send'))
-    await seeNothingWaits(page)
-    await seeSaved(client, ['5 Sal', '✓ 5 Pão', '5 Leite', '5 Ovos'])
+    await itemCheckbox(page, 'Leite').uncheck()
+    await itemCheckbox(page, 'Pão').check()
+    await expectSavedItems(client, ['5 Sal', '✓ 5 Pão', '5 Leite', '5 Ovos'])
+    await clickButton(question, translate('list.js.send'))
+    await expectOutboxDrained(page)
+    await expectSavedItems(client, ['5 Sal', '✓ 5 Pão', '5 Leite', '5 Ovos'])
   })
 
   test('deleting an unsent item leaves the one that somebody else added meanwhile', async t => {
     const { page, client, proxy } = await openBehindProxy(t, site)
-    disconnect(proxy)
-    await add(page, 'chá')
+    dropAllRequests(proxy)
+    await submitQuickEntry(page, 'chá')
     await removeItem(page, 'chá')
-    await seeWaiting(page, 2)
+    await expectPendingCount(page, 2)
     await client.addItem({ tipo: 'chá', quantidade: 3 })
     proxy.intercept()
-    await seeNothingWaits(page)
-    await seeSaved(client, [...untouched, '3 chá'])
+    await expectOutboxDrained(page)
+    await expectSavedItems(client, [...untouched, '3 chá'])
     assert.equal(await page.locator('#questions p').count(), 0)
   })
 
   test('an edit of an item that somebody deleted is shown as not done', async t => {
-    const { page, client } = await openList(t, site, { items, losesConnections: true })
-    await quickField(page).focus()
+    const { page, client } = await openList(t, site, { items: SAMPLE_ITEMS, allowsNetworkErrors: true })
+    await quickEntryField(page).focus()
     await page.locator('quick-hints:defined').waitFor({ state: 'attached' })
     await page.context().setOffline(true)
     await page.locator('#items li', { hasText: 'Sal' }).getByRole('button').click()
     await page.locator('.panel a').click()
     await page.locator('.editor > input').fill('2 Sal grosso')
     await page.keyboard.press('Enter')
-    await seeWaiting(page, 1)
+    await expectPendingCount(page, 1)
     await client.postJson('/apagar_artigo', { id: (await client.items()).find(({ tipo }) => tipo === 'Sal')?.id })
     await page.context().setOffline(false)
-    await seeSent(page, 1, 0)
-    await notice(page, say('flash.goneOne', { type: 'Sal' })).waitFor()
+    await expectSentSummary(page, 1, 0)
+    await noticeWithText(page, translate('flash.goneOne', { type: 'Sal' })).waitFor()
   })
 
   test('changes reach a first list that was handed over meanwhile, and the page follows it', async t => {
     const { page, client, proxy } = await openBehindProxy(t, site)
     const partner = await signedIn(t, site.server)
-    const base = await join(client, partner)
-    disconnect(proxy)
-    await tickBox(page, 'Leite').click()
-    await add(page, 'doce')
-    await seeWaiting(page, 2)
+    const base = await joinList(client, partner)
+    dropAllRequests(proxy)
+    await itemCheckbox(page, 'Leite').click()
+    await submitQuickEntry(page, 'doce')
+    await expectPendingCount(page, 2)
     await setRole(client, partner, 'owner')
     proxy.intercept()
     await page.waitForURL(`**${base}/`)
-    await seeList(page, [
+    await expectListRows(page, [
       '1 doce Em qualquer loja',
       '5 Ovos Mercado',
       '5 Pão Mercado',
       '5 Sal Mercado',
       '✓ Leite 5 · Mercado'
     ])
-    await seeSaved(client, [])
+    await expectSavedItems(client, [])
   })
 
   test('after a restore, entries of release 1.0 hit no other items, and the open page follows the list', async t => {
-    const proxy = await httpProxy(t, site.server.port)
-    const { page, client } = await openList(t, site, { items, baseURL: proxy.url, losesConnections: true })
-    const restored = await restoredBackup(t, site.database)
+    const proxy = await startHttpProxy(t, site.server.port)
+    const { page, client } = await openList(t, site, {
+      items: SAMPLE_ITEMS,
+      baseURL: proxy.url,
+      allowsNetworkErrors: true
+    })
+    const restored = await backUpAndRestore(t, site.database)
     for (const tipo of ['A1', 'A2']) await client.addItem({ tipo })
     const [second, first] = (await client.items()).map(({ id }) => String(id))
-    await tickBox(page, 'A2').waitFor()
-    disconnect(proxy)
-    const common = { account: await accountOf(page), list: '/carrinho', at: Date.now(), hasWaited: true }
-    await storeEntries(page, [
+    await itemCheckbox(page, 'A2').waitFor()
+    dropAllRequests(proxy)
+    const common = { account: await getPageAccountId(page), list: '/carrinho', at: Date.now(), hasWaited: true }
+    await writeOutboxEntries(page, [
       { ...common, key: randomUUID(), action: 'apagar', fields: { id: first }, name: 'A1' },
       { ...common, key: randomUUID(), action: 'marcar', fields: { done: second }, name: 'A2' }
     ])
     await page.evaluate("document.dispatchEvent(new Event('visibilitychange'))")
-    await seeWaiting(page, 2)
+    await expectPendingCount(page, 2)
 
-    assert.equal((await cli(['migrate', '--after-restore'], restored.env)).code, 0)
+    assert.equal((await runCli(['migrate', '--after-restore'], restored.env)).code, 0)
     const server = await startServer(t, restored.env)
     client.moveTo(server)
     for (const tipo of ['B1', 'B2']) await client.addItem({ tipo })
     proxy.target = server.port
     proxy.intercept()
-    await seeSent(page, 2, 0)
-    for (const name of ['A1', 'A2']) await notice(page, name).waitFor()
-    await seeSaved(client, [...untouched, '5 B1', '5 B2'])
-    await seeList(
+    await expectSentSummary(page, 2, 0)
+    for (const name of ['A1', 'A2']) await noticeWithText(page, name).waitFor()
+    await expectSavedItems(client, [...untouched, '5 B1', '5 B2'])
+    await expectListRows(
       page,
       ['B2', 'B1', 'Ovos', 'Leite', 'Pão', 'Sal'].map(name => `5 ${name} Mercado`)
     )

@@ -3,14 +3,14 @@
 import assert from 'node:assert/strict'
 import type { TestContext } from 'node:test'
 import type { Locator, Page } from 'playwright-core'
-import { type HttpProxy, httpProxy } from '../helper/http-proxy.ts'
+import { type HttpProxy, startHttpProxy } from '../helper/http-proxy.ts'
 import { eventually } from '../helper.ts'
-import { openList, quickButton, quickField, say } from './browser.ts'
+import { openList, quickEntryButton, quickEntryField, translate } from './browser.ts'
 
-export const items = ['Sal', 'Pão', 'Leite', 'Ovos'].map(tipo => ({ tipo }))
+export const SAMPLE_ITEMS = ['Sal', 'Pão', 'Leite', 'Ovos'].map(tipo => ({ tipo }))
 
 /** Waits until the service worker has cached the list, and what it needs. */
-export const seeCached = (page: Page): Promise<void> =>
+export const expectListCached = (page: Page): Promise<void> =>
   eventually(async () => {
     const cached = (await page.evaluate(`(async () => {
       const names = []
@@ -18,10 +18,10 @@ export const seeCached = (page: Page): Promise<void> =>
         for (const { url } of await (await caches.open(name)).keys()) names.push(new URL(url).pathname)
       return names
     })()`)) as string[]
-    for (const part of [/^\/carrinho\/$/, /^\/sem-ligacao$/, /\/app\./, /\/main\./, /\/morph\./, /\/hints\./])
+    for (const pattern of [/^\/carrinho\/$/, /^\/sem-ligacao$/, /\/app\./, /\/main\./, /\/morph\./, /\/hints\./])
       assert.ok(
-        cached.some(name => part.test(name)),
-        `${part} is not among ${cached}`
+        cached.some(name => pattern.test(name)),
+        `${pattern} is not among ${cached}`
       )
   })
 
@@ -31,40 +31,45 @@ export async function openBehindProxy(
   site: Parameters<typeof openList>[1],
   options: Parameters<typeof openList>[2] = {}
 ) {
-  const proxy = await httpProxy(t, site.server.port)
-  const opened = await openList(t, site, { items, baseURL: proxy.url, losesConnections: true, ...options })
-  if (options.serviceWorkers === 'allow') await seeCached(opened.page)
+  const proxy = await startHttpProxy(t, site.server.port)
+  const opened = await openList(t, site, {
+    items: SAMPLE_ITEMS,
+    baseURL: proxy.url,
+    allowsNetworkErrors: true,
+    ...options
+  })
+  if (options.serviceWorkers === 'allow') await expectListCached(opened.page)
   return { ...opened, proxy }
 }
 
-export const disconnect = (proxy: HttpProxy): void => proxy.intercept(() => 'drop')
+export const dropAllRequests = (proxy: HttpProxy): void => proxy.intercept(() => 'drop')
 
 /** A tap on a row that has just moved is ignored. */
 export const waitUntilTappable = (page: Page): Promise<void> => page.waitForTimeout(500)
 
 /** Opens a page that the service worker serves from its cache. */
-export async function openCached(page: Page, path = '/carrinho/'): Promise<void> {
+export async function openCachedPage(page: Page, path = '/carrinho/'): Promise<void> {
   await page.goto(path)
-  await page.getByText(say('list.js.savedAt', { time: '' }).slice(0, 20)).waitFor()
+  await page.getByText(translate('list.js.savedAt', { time: '' }).slice(0, 20)).waitFor()
   await waitUntilTappable(page)
 }
 
-export async function add(page: Page, text: string): Promise<void> {
-  await quickField(page).fill(text)
-  await quickButton(page).click()
+export async function submitQuickEntry(page: Page, text: string): Promise<void> {
+  await quickEntryField(page).fill(text)
+  await quickEntryButton(page).click()
 }
 
-export const seeWaiting = (page: Page, count: number): Promise<void> =>
-  page.locator('outbox-state').getByText(say('list.js.unsentCount', { count })).waitFor()
+export const expectPendingCount = (page: Page, count: number): Promise<void> =>
+  page.locator('outbox-state').getByText(translate('list.js.unsentCount', { count })).waitFor()
 
 /** A notice above the list. */
-export const notice = (page: Page, hasText: string): Locator => page.locator('#questions p', { hasText })
+export const noticeWithText = (page: Page, hasText: string): Locator => page.locator('#questions p', { hasText })
 
-export const press = (within: Locator, name: string): Promise<void> =>
+export const clickButton = (within: Locator, name: string): Promise<void> =>
   within.getByRole('button', { name, exact: true }).click()
 
 /** Runs the worker's Background Sync, as the browser does when the connection returns. */
-export async function syncInBackground(page: Page, origin: string): Promise<void> {
+export async function triggerBackgroundSync(page: Page, origin: string): Promise<void> {
   const devtools = await page.context().newCDPSession(page)
   const registered = new Promise<string>(resolve =>
     devtools.on('ServiceWorker.workerRegistrationUpdated', ({ registrations }) => {
@@ -78,7 +83,7 @@ export async function syncInBackground(page: Page, origin: string): Promise<void
 }
 
 /** Writes entries into IndexedDB as they are. */
-export const storeEntries = (page: Page, entries: object[]): Promise<unknown> =>
+export const writeOutboxEntries = (page: Page, entries: object[]): Promise<unknown> =>
   page.evaluate(`new Promise(resolve => {
     const opening = indexedDB.open('carrinho', 1)
     opening.onsuccess = () => {
@@ -89,7 +94,7 @@ export const storeEntries = (page: Page, entries: object[]): Promise<unknown> =>
   })`)
 
 /** Reads the entries from IndexedDB as they are, without creating the database. */
-export const readEntries = (page: Page): Promise<{ name: string }[]> =>
+export const readOutboxEntries = (page: Page): Promise<{ name: string }[]> =>
   page.evaluate(`new Promise(resolve => {
     const opening = indexedDB.open('carrinho', 1)
     opening.onupgradeneeded = () => opening.transaction.abort()
@@ -100,5 +105,5 @@ export const readEntries = (page: Page): Promise<{ name: string }[]> =>
     }
   })`)
 
-export const accountOf = async (page: Page): Promise<string> =>
+export const getPageAccountId = async (page: Page): Promise<string> =>
   String(await page.locator('body').getAttribute('data-user'))

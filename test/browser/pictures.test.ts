@@ -3,28 +3,28 @@ import { truncate, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { describe, test } from 'node:test'
 import type { Page } from 'playwright-core'
-import { ofPhone, photo, signedIn, tempFolder } from '../helper.ts'
+import { createPhoto, createTempFolder, PHONE_PHOTO_SIZE, signedIn } from '../helper.ts'
 import {
-  amountButton,
-  axeFindings,
-  browserSite,
+  BROWSER_SUITE_OPTIONS,
+  expectFocus,
+  expectLoginWithPendingChanges,
+  expectOutboxDrained,
+  expectSentSummary,
+  findAxeViolations,
+  findOverflowingElements,
+  findSmallTapTargets,
   openPage,
-  outgrownElements,
-  say,
-  seeFocus,
-  seeKeepingLogin,
-  seeNothingWaits,
-  seeSent,
-  sendLogin,
-  smallTargets,
-  suiteOptions
+  quantityButton,
+  sharedBrowserSite,
+  submitLoginForm,
+  translate
 } from './browser.ts'
 
 const phone = { viewport: { width: 360, height: 740 }, hasTouch: true }
-const field = (page: Page) => page.locator('input[type="file"]')
-const send = (page: Page) => page.locator('picture-form .send').click()
-const choose = (page: Page, buffer: Buffer, name = 'IMG_0001.jpg') =>
-  field(page).setInputFiles({ name, mimeType: 'image/jpeg', buffer })
+const fileInput = (page: Page) => page.locator('input[type="file"]')
+const submit = (page: Page) => page.locator('picture-form .send').click()
+const chooseFile = (page: Page, buffer: Buffer, name = 'IMG_0001.jpg') =>
+  fileInput(page).setInputFiles({ name, mimeType: 'image/jpeg', buffer })
 const isShown = (page: Page) =>
   page.evaluate<boolean>(`(async () => {
     const image = document.querySelector('.photos img')
@@ -33,43 +33,43 @@ const isShown = (page: Page) =>
   })()`)
 
 /** The page may still be coming when it says that one was added. */
-async function seeOnePicture(page: Page): Promise<void> {
+async function expectOnePicture(page: Page): Promise<void> {
   await page.waitForLoadState()
   assert.equal(await page.locator('.photos li').count(), 1)
 }
 
-describe('pictures in a browser', suiteOptions, () => {
-  const site = browserSite()
+describe('pictures in a browser', BROWSER_SUITE_OPTIONS, () => {
+  const site = sharedBrowserSite()
 
-  const withItem = async (t: Parameters<typeof openPage>[0]) => {
+  const createUserWithItem = async (t: Parameters<typeof openPage>[0]) => {
     const client = await signedIn(t, site.server)
     await client.addItem({ tipo: 'Iogurte', local: 'Mercado' })
     return { client, id: (await client.items())[0]?.id }
   }
 
   test('a photograph is made small on the phone, without where and when, seen on the item and the list, and taken back', async t => {
-    const { client } = await withItem(t)
+    const { client } = await createUserWithItem(t)
     const page = await openPage(t, site, { ...phone, as: client })
     await page.goto('/carrinho/')
-    await amountButton(page, 'Iogurte').click()
+    await quantityButton(page, 'Iogurte').click()
     await page.locator('.panel').getByRole('link').click()
-    await page.getByRole('link', { name: say('pictures.add') }).click()
-    assert.deepEqual(await axeFindings(page), [])
-    assert.deepEqual(await outgrownElements(page), [])
-    assert.deepEqual(await smallTargets(page), [])
+    await page.getByRole('link', { name: translate('pictures.add') }).click()
+    assert.deepEqual(await findAxeViolations(page), [])
+    assert.deepEqual(await findOverflowingElements(page), [])
+    assert.deepEqual(await findSmallTapTargets(page), [])
 
-    const taken = await photo({ width: 4000, height: 3000 })
-    assert.ok(taken.includes('Telefone'))
-    await choose(page, taken)
+    const original = await createPhoto({ width: 4000, height: 3000 })
+    assert.ok(original.includes('Telefone'))
+    await chooseFile(page, original)
     const posted = page.waitForRequest(request => request.method() === 'POST')
-    await send(page)
+    await submit(page)
     const sent = (await posted).postDataBuffer()
-    await page.getByText(say('flash.pictureAdded')).waitFor()
+    await page.getByText(translate('flash.pictureAdded')).waitFor()
     assert.ok(await isShown(page))
     // Chromium hands over no file that it sends from memory: then the server's own test tells.
     if (sent) assert.ok(!sent.includes('Telefone') && !sent.includes('Exif'), 'nothing of it leaves the phone')
-    assert.deepEqual(await axeFindings(page), [])
-    assert.deepEqual(await outgrownElements(page), [])
+    assert.deepEqual(await findAxeViolations(page), [])
+    assert.deepEqual(await findOverflowingElements(page), [])
 
     // As it was held: upright.
     const [width, height] = await page.evaluate<[number, number]>(`(async () => {
@@ -81,97 +81,97 @@ describe('pictures in a browser', suiteOptions, () => {
     assert.deepEqual([width, height], [1200, 1600])
 
     await page.goto('/carrinho/')
-    await page.getByRole('link', { name: `${say('pictures.link')}: Iogurte` }).click()
-    await page.getByRole('button', { name: say('pictures.remove', { n: 1 }) }).click()
-    await page.getByText(say('flash.pictureRemoved')).waitFor()
-    await page.getByText(say('pictures.none')).waitFor()
-    await page.getByRole('button', { name: say('undo.button') }).click()
-    await page.getByRole('link', { name: `${say('pictures.link')}: Iogurte` }).waitFor()
+    await page.getByRole('link', { name: `${translate('pictures.link')}: Iogurte` }).click()
+    await page.getByRole('button', { name: translate('pictures.remove', { n: 1 }) }).click()
+    await page.getByText(translate('flash.pictureRemoved')).waitFor()
+    await page.getByText(translate('pictures.none')).waitFor()
+    await page.getByRole('button', { name: translate('undo.button') }).click()
+    await page.getByRole('link', { name: `${translate('pictures.link')}: Iogurte` }).waitFor()
   })
 
   test('what is none is said at the field, with what was chosen still chosen; then another one is added', async t => {
-    const { client, id } = await withItem(t)
+    const { client, id } = await createUserWithItem(t)
     const page = await openPage(t, site, { ...phone, as: client })
     await page.goto(`/carrinho/artigo/${id}/fotografias`)
-    await choose(page, Buffer.from('<svg xmlns="http://www.w3.org/2000/svg"/>'))
-    await send(page)
-    await seeFocus(page.locator('.summary'))
-    assert.equal(await page.locator('#e-fotografia').innerText(), say('picture.kind'))
+    await chooseFile(page, Buffer.from('<svg xmlns="http://www.w3.org/2000/svg"/>'))
+    await submit(page)
+    await expectFocus(page.locator('.summary'))
+    assert.equal(await page.locator('#e-fotografia').innerText(), translate('picture.kind'))
     assert.equal(
-      await field(page).evaluate(input => (input as unknown as { files: { length: number } }).files.length),
+      await fileInput(page).evaluate(input => (input as unknown as { files: { length: number } }).files.length),
       1
     )
-    assert.deepEqual(await axeFindings(page), [])
-    await choose(page, await photo(ofPhone))
-    await send(page)
-    await page.getByText(say('flash.pictureAdded')).waitFor()
-    await seeOnePicture(page)
+    assert.deepEqual(await findAxeViolations(page), [])
+    await chooseFile(page, await createPhoto(PHONE_PHOTO_SIZE))
+    await submit(page)
+    await page.getByText(translate('flash.pictureAdded')).waitFor()
+    await expectOnePicture(page)
   })
 
   test('signed out meanwhile, it is sent after the login', async t => {
-    const { client, id } = await withItem(t)
+    const { client, id } = await createUserWithItem(t)
     const page = await openPage(t, site, { ...phone, as: client })
     await page.goto(`/carrinho/artigo/${id}/fotografias`)
     await client.logout()
-    await choose(page, await photo())
-    await send(page)
-    await seeKeepingLogin(page)
-    await sendLogin(page, client.account)
-    await seeSent(page, 1)
-    await page.getByRole('link', { name: `${say('pictures.link')}: Iogurte` }).waitFor()
+    await chooseFile(page, await createPhoto())
+    await submit(page)
+    await expectLoginWithPendingChanges(page)
+    await submitLoginForm(page, client.account)
+    await expectSentSummary(page, 1)
+    await page.getByRole('link', { name: `${translate('pictures.link')}: Iogurte` }).waitFor()
   })
 
   test('while there is no answer it waits, is sent again, and is there once', async t => {
-    const { client, id } = await withItem(t)
-    const page = await openPage(t, site, { ...phone, as: client, losesConnections: true })
+    const { client, id } = await createUserWithItem(t)
+    const page = await openPage(t, site, { ...phone, as: client, allowsNetworkErrors: true })
     const path = `/carrinho/artigo/${id}/fotografias`
     await page.goto(path)
-    let tries = 0
+    let attempts = 0
     await page.route(`**${path}`, async route => {
       if (route.request().method() !== 'POST') return route.continue()
-      tries += 1
-      if (tries > 2) return route.continue()
+      attempts += 1
+      if (attempts > 2) return route.continue()
       // Once before it arrived, once after it was done.
-      if (tries === 2) await route.fetch({ maxRedirects: 0 })
+      if (attempts === 2) await route.fetch({ maxRedirects: 0 })
       return route.abort('connectionreset')
     })
-    await choose(page, await photo(ofPhone))
-    await send(page)
-    await page.getByText(say('picture.js.kept')).waitFor()
-    await seeNothingWaits(page)
+    await chooseFile(page, await createPhoto(PHONE_PHOTO_SIZE))
+    await submit(page)
+    await page.getByText(translate('picture.js.kept')).waitFor()
+    await expectOutboxDrained(page)
     await page.reload()
-    await seeOnePicture(page)
-    assert.equal(tries, 3)
+    await expectOnePicture(page)
+    assert.equal(attempts, 3)
   })
 
   test('without scripts it is the server that makes it small', async t => {
-    const { client, id } = await withItem(t)
+    const { client, id } = await createUserWithItem(t)
     const page = await openPage(t, site, { ...phone, as: client, javaScriptEnabled: false })
     await page.goto(`/carrinho/artigo/${id}/fotografias`)
-    await send(page)
-    await page.getByRole('alert').getByText(say('picture.none')).waitFor()
-    assert.equal(await page.getByText(say('picture.again')).count(), 0)
-    await choose(page, Buffer.from('<svg xmlns="http://www.w3.org/2000/svg"/>'))
-    await send(page)
-    await page.getByRole('alert').getByText(say('picture.again')).waitFor()
-    await choose(page, await photo(ofPhone))
-    await send(page)
-    await page.getByText(say('flash.pictureAdded')).waitFor()
-    await seeOnePicture(page)
+    await submit(page)
+    await page.getByRole('alert').getByText(translate('picture.none')).waitFor()
+    assert.equal(await page.getByText(translate('picture.again')).count(), 0)
+    await chooseFile(page, Buffer.from('<svg xmlns="http://www.w3.org/2000/svg"/>'))
+    await submit(page)
+    await page.getByRole('alert').getByText(translate('picture.again')).waitFor()
+    await chooseFile(page, await createPhoto(PHONE_PHOTO_SIZE))
+    await submit(page)
+    await page.getByText(translate('flash.pictureAdded')).waitFor()
+    await expectOnePicture(page)
   })
 
   test('without scripts one that is much too large is refused at the field: the answer is seen', async t => {
-    const { client, id } = await withItem(t)
+    const { client, id } = await createUserWithItem(t)
     const page = await openPage(t, site, { ...phone, as: client, javaScriptEnabled: false })
     await page.goto(`/carrinho/artigo/${id}/fotografias`)
-    const file = join(await tempFolder(t), 'IMG_0001.jpg')
-    await writeFile(file, await photo())
+    const file = join(await createTempFolder(t), 'IMG_0001.jpg')
+    await writeFile(file, await createPhoto())
     await truncate(file, 100 * 1024 * 1024)
-    await field(page).setInputFiles(file)
-    await send(page)
+    await fileInput(page).setInputFiles(file)
+    await submit(page)
     await page
       .getByRole('alert')
-      .getByText(say('picture.tooLarge', { max: 32 }))
+      .getByText(translate('picture.tooLarge', { max: 32 }))
       .waitFor()
   })
 })

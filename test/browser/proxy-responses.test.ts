@@ -1,22 +1,30 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { httpProxy, type ProxyResponse } from '../helper/http-proxy.ts'
-import { eventually, photo } from '../helper.ts'
+import { type ProxyResponse, startHttpProxy } from '../helper/http-proxy.ts'
+import { createPhoto, eventually } from '../helper.ts'
 import {
-  amountButton,
-  browserSite,
-  isMarked,
+  BROWSER_SUITE_OPTIONS,
+  clickItemAction,
+  expectOutboxDrained,
+  expectSavedItems,
+  expectSentSummary,
+  isWindowMarked,
+  itemCheckbox,
   markWindow,
-  pressInPanel,
+  quantityButton,
   refreshList,
-  say,
-  seeNothingWaits,
-  seeSaved,
-  seeSent,
-  suiteOptions,
-  tickBox
+  sharedBrowserSite,
+  translate
 } from './browser.ts'
-import { add, notice, openBehindProxy, openCached, press, seeWaiting, waitUntilTappable } from './outbox.ts'
+import {
+  clickButton,
+  expectPendingCount,
+  noticeWithText,
+  openBehindProxy,
+  openCachedPage,
+  submitQuickEntry,
+  waitUntilTappable
+} from './outbox.ts'
 
 const html = { 'content-type': 'text/html' }
 const cdn = { 'x-served-by': 'cache-lis1490045-LIS' }
@@ -33,8 +41,8 @@ const RESPONSES: Record<string, ProxyResponse> = {
   'a CDN’s JSON with X-Served-By': { status: 200, body: '{"status":"ok"}', headers: cdn }
 }
 
-describe('a response that is not the application’s', suiteOptions, () => {
-  const site = browserSite()
+describe('a response that is not the application’s', BROWSER_SUITE_OPTIONS, () => {
+  const site = sharedBrowserSite()
 
   for (const [name, response] of Object.entries(RESPONSES)) {
     test(`${name} neither confirms nor rejects a change, and does not replace the list`, async t => {
@@ -42,56 +50,59 @@ describe('a response that is not the application’s', suiteOptions, () => {
       await markWindow(page)
       proxy.intercept(({ url }) => (url?.startsWith('/static/') ? undefined : response))
       // A tap would be ignored if a notice moved the rows just before it.
-      await tickBox(page, 'Leite').press('Space')
-      await seeWaiting(page, 1)
-      await add(page, 'pilhas')
-      await seeWaiting(page, 2)
+      await itemCheckbox(page, 'Leite').press('Space')
+      await expectPendingCount(page, 1)
+      await submitQuickEntry(page, 'pilhas')
+      await expectPendingCount(page, 2)
       await refreshList(page)
-      assert.ok(await isMarked(page))
-      assert.ok(await tickBox(page, 'Leite').isChecked())
+      assert.ok(await isWindowMarked(page))
+      assert.ok(await itemCheckbox(page, 'Leite').isChecked())
       proxy.intercept()
-      await seeSent(page, 2)
-      await seeSaved(client, ['5 Sal', '5 Pão', '✓ 5 Leite', '5 Ovos', '1 pilhas'])
+      await expectSentSummary(page, 2)
+      await expectSavedItems(client, ['5 Sal', '5 Pão', '✓ 5 Leite', '5 Ovos', '1 pilhas'])
     })
   }
 
   test('a reload shows the cached list in place of a 404, but reaches a proxy’s login', async t => {
     const { page, client, proxy } = await openBehindProxy(t, site, { serviceWorkers: 'allow' })
     proxy.intercept(() => RESPONSES['a CDN’s 404 with X-Served-By'])
-    await openCached(page)
-    await tickBox(page, 'Leite').click()
-    await seeWaiting(page, 1)
+    await openCachedPage(page)
+    await itemCheckbox(page, 'Leite').click()
+    await expectPendingCount(page, 1)
     proxy.intercept(() => loginPage)
-    await press(notice(page, say('list.js.intercepted')), say('list.js.reload'))
+    await clickButton(noticeWithText(page, translate('list.js.intercepted')), translate('list.js.reload'))
     await page.getByRole('heading', { name: 'Single sign-on' }).waitFor()
     proxy.intercept()
     await page.reload()
-    await seeSaved(client, ['5 Sal', '5 Pão', '✓ 5 Leite', '5 Ovos'])
+    await expectSavedItems(client, ['5 Sal', '5 Pão', '✓ 5 Leite', '5 Ovos'])
   })
 
   test('a redirect to a login on another host is reported, whether or not a change waits', async t => {
-    const login = await httpProxy(t, site.server.port)
+    const login = await startHttpProxy(t, site.server.port)
     login.intercept(() => loginPage)
-    const { page, client, proxy } = await openBehindProxy(t, site, { visits: login.url })
+    const { page, client, proxy } = await openBehindProxy(t, site, { externalOrigin: login.url })
     proxy.intercept(() => ({ status: 302, body: '', headers: { location: `${login.url}/sign-in` } }))
-    const intercepted = notice(page, say('list.js.intercepted'))
+    const intercepted = noticeWithText(page, translate('list.js.intercepted'))
     await intercepted.waitFor()
     await waitUntilTappable(page)
-    await tickBox(page, 'Leite').click()
-    await seeWaiting(page, 1)
+    await itemCheckbox(page, 'Leite').click()
+    await expectPendingCount(page, 1)
     await waitUntilTappable(page)
-    await press(intercepted, say('list.js.reload'))
+    await clickButton(intercepted, translate('list.js.reload'))
     await page.getByRole('heading', { name: 'Single sign-on' }).waitFor()
     proxy.intercept()
     await page.goto('/carrinho/')
-    await seeSaved(client, ['5 Sal', '5 Pão', '✓ 5 Leite', '5 Ovos'])
+    await expectSavedItems(client, ['5 Sal', '5 Pão', '✓ 5 Leite', '5 Ovos'])
   })
 
   test('Background Sync is repeated while a proxy refuses an entry', async t => {
     const { page, proxy } = await openBehindProxy(t, site, { serviceWorkers: 'allow' })
     proxy.intercept(({ method }) => (method === 'POST' ? { status: 403, body: 'Forbidden' } : undefined))
-    await tickBox(page, 'Leite').click()
-    await notice(page, say('list.js.stuck', { type: 'Leite', reason: say('list.js.blocked') })).waitFor()
+    await itemCheckbox(page, 'Leite').click()
+    await noticeWithText(
+      page,
+      translate('list.js.stuck', { type: 'Leite', reason: translate('list.js.blocked') })
+    ).waitFor()
     const [worker] = page.context().serviceWorkers()
     // The browser repeats a sync event whose promise is rejected.
     const result = await worker?.evaluate(
@@ -110,27 +121,30 @@ describe('a response that is not the application’s', suiteOptions, () => {
   })
 
   for (const choice of ['list.js.retry', 'list.js.discard'] as const) {
-    test(`a picture over the proxy’s size limit blocks no other item, and offers "${say(choice)}"`, async t => {
+    test(`a picture over the proxy’s size limit blocks no other item, and offers "${translate(choice)}"`, async t => {
       const { page, client, proxy } = await openBehindProxy(t, site)
       await page.locator('#quick textarea').focus()
       await page.locator('quick-hints:defined').waitFor({ state: 'attached' })
       await page.context().setOffline(true)
-      await amountButton(page, 'Pão').click()
+      await quantityButton(page, 'Pão').click()
       await page.locator('.panel a').click()
       await page
         .locator('.editor [type="file"]')
-        .setInputFiles({ name: 'a.jpg', mimeType: 'image/jpeg', buffer: await photo() })
-      await seeWaiting(page, 1)
-      await pressInPanel(page, 'Pão', 'list.more')
+        .setInputFiles({ name: 'a.jpg', mimeType: 'image/jpeg', buffer: await createPhoto() })
+      await expectPendingCount(page, 1)
+      await clickItemAction(page, 'Pão', 'list.more')
       await page.keyboard.press('Escape')
-      await tickBox(page, 'Leite').click()
-      await seeWaiting(page, 3)
+      await itemCheckbox(page, 'Leite').click()
+      await expectPendingCount(page, 3)
       const tooLarge = { status: 413, body: '<h1>413 Request Entity Too Large</h1>', headers: html }
       proxy.intercept(({ url }) => (url?.endsWith('/fotografias') ? tooLarge : undefined))
       await page.context().setOffline(false)
-      await seeSaved(client, ['5 Sal', '5 Pão', '✓ 5 Leite', '5 Ovos'])
+      await expectSavedItems(client, ['5 Sal', '5 Pão', '✓ 5 Leite', '5 Ovos'])
 
-      const stuck = notice(page, say('list.js.stuck', { type: 'Pão', reason: say('list.js.blocked') }))
+      const stuck = noticeWithText(
+        page,
+        translate('list.js.stuck', { type: 'Pão', reason: translate('list.js.blocked') })
+      )
       await page.reload()
       await stuck.waitFor()
       await waitUntilTappable(page)
@@ -139,9 +153,9 @@ describe('a response that is not the application’s', suiteOptions, () => {
         await page.exposeFunction('raiseLimit', () => proxy.intercept())
         await page.evaluate("addEventListener('click', () => raiseLimit(), true)")
       }
-      await press(stuck, say(choice))
-      await seeSaved(client, ['5 Sal', '6 Pão', '✓ 5 Leite', '5 Ovos'])
-      await seeNothingWaits(page)
+      await clickButton(stuck, translate(choice))
+      await expectSavedItems(client, ['5 Sal', '6 Pão', '✓ 5 Leite', '5 Ovos'])
+      await expectOutboxDrained(page)
       await eventually(async () =>
         assert.equal(await page.locator('#items a.ph').count(), Number(choice === 'list.js.retry'))
       )
@@ -152,10 +166,12 @@ describe('a response that is not the application’s', suiteOptions, () => {
     const { page, client, proxy } = await openBehindProxy(t, site)
     const [item] = await client.items()
     await page.goto(`/carrinho/artigo/${item?.id}/fotografias`)
-    await page.locator('[type="file"]').setInputFiles({ name: 'a.jpg', mimeType: 'image/jpeg', buffer: await photo() })
+    await page
+      .locator('[type="file"]')
+      .setInputFiles({ name: 'a.jpg', mimeType: 'image/jpeg', buffer: await createPhoto() })
     proxy.intercept(() => loginPage)
     await page.locator('picture-form .send').click()
-    await page.getByText(say('picture.js.kept')).waitFor()
+    await page.getByText(translate('picture.js.kept')).waitFor()
     proxy.intercept()
     await page.goto('/carrinho/')
     await page.locator('#items a.ph').waitFor()

@@ -3,37 +3,37 @@ import { describe, test } from 'node:test'
 import type { Page, Route } from 'playwright-core'
 import { type Client, eventually, signedIn } from '../helper.ts'
 import {
-  browserSite,
-  forgetSession,
+  BROWSER_SUITE_OPTIONS,
+  clearSession,
+  clickItemAction,
+  expectListRows,
+  expectLoginWithPendingChanges,
+  expectOutboxDrained,
+  expectSavedItems,
+  expectSentSummary,
+  itemCheckbox,
   logOut,
   openList,
-  openStreaming,
-  pressInPanel,
-  quickButton,
-  quickField,
+  openWithEventStream,
+  quickEntryButton,
+  quickEntryField,
   removeItem,
-  say,
-  seeKeepingLogin,
-  seeList,
-  seeNothingWaits,
-  seeSaved,
-  seeSent,
-  sendLogin,
-  suiteOptions,
-  tickBox
+  sharedBrowserSite,
+  submitLoginForm,
+  translate
 } from './browser.ts'
 
 const items = ['Sal', 'Pão', 'Leite', 'Ovos'].map(tipo => ({ tipo }))
 const untouched = ['5 Ovos Mercado', '5 Leite Mercado', '5 Pão Mercado', '5 Sal Mercado']
 
 /** Has them instead of those that are there: without any for a moment, the page might go to the login. */
-async function becomes(page: Page, client: Client): Promise<void> {
+async function switchSession(page: Page, client: Client): Promise<void> {
   const url = new URL(page.url()).origin
   await page.context().addCookies([...client.cookies].map(([name, value]) => ({ name, value, url })))
 }
 
-describe('a session that ends while the list is open', suiteOptions, () => {
-  const site = browserSite()
+describe('a session that ends while the list is open', BROWSER_SUITE_OPTIONS, () => {
+  const site = sharedBrowserSite()
 
   test('loses nothing that was tapped: it is done after the login, once, and the shopper is told', async t => {
     const { page, client } = await openList(t, site, { items })
@@ -51,21 +51,21 @@ describe('a session that ends while the list is open', suiteOptions, () => {
       press('Sal', amount, more, more, more)
       press('Pão', amount, '.panel .bad')
     }`)
-    await seeKeepingLogin(page)
+    await expectLoginWithPendingChanges(page)
     assert.equal(logins.length, 1, 'each refusal led to the login anew')
     await client.login(client.account)
-    await seeSaved(client, ['5 Leite', '5 Ovos', '5 Pão', '5 Sal'])
-    await sendLogin(page, client.account)
-    await seeSent(page, 9)
-    await seeSaved(client, ['8 Sal', '5 Ovos', '✓ 7 Leite'].sort())
-    await seeList(page, ['5 Ovos Mercado', '8 Sal Mercado', '✓ Leite 7 · Mercado'])
+    await expectSavedItems(client, ['5 Leite', '5 Ovos', '5 Pão', '5 Sal'])
+    await submitLoginForm(page, client.account)
+    await expectSentSummary(page, 9)
+    await expectSavedItems(client, ['8 Sal', '5 Ovos', '✓ 7 Leite'].sort())
+    await expectListRows(page, ['5 Ovos Mercado', '8 Sal Mercado', '✓ Leite 7 · Mercado'])
 
     // What was sent is not sent again.
     await client.get('/carrinho/')
     await client.postJson('/carrinho/marcar', { done: [], open: (await client.items()).map(({ id }) => id) })
     await page.reload()
-    await seeList(page, ['5 Ovos Mercado', '7 Leite Mercado', '8 Sal Mercado'])
-    await seeNothingWaits(page)
+    await expectListRows(page, ['5 Ovos Mercado', '7 Leite Mercado', '8 Sal Mercado'])
+    await expectOutboxDrained(page)
   })
 
   test('also of what waits for an answer that never comes, and of what was tapped while the page went', async t => {
@@ -75,25 +75,25 @@ describe('a session that ends while the list is open', suiteOptions, () => {
     let isHolding = true
     // Also its looks at the list, which would find the session ended before all of this is tapped.
     await page.route(/\/(carrinho|listas)\//, route => (isHolding ? void held.push(route) : route.continue()))
-    await tickBox(page, 'Leite').click()
-    await tickBox(page, 'Pão').click()
-    await pressInPanel(page, 'Sal', 'list.more')
+    await itemCheckbox(page, 'Leite').click()
+    await itemCheckbox(page, 'Pão').click()
+    await clickItemAction(page, 'Sal', 'list.more')
     await eventually(async () => assert.ok(held.length > 0))
     // Behind that: a tick that is taken back, a step more, and a removal.
     await page.keyboard.press('Escape')
-    await tickBox(page, 'Pão').click()
-    await pressInPanel(page, 'Sal', 'list.more')
+    await itemCheckbox(page, 'Pão').click()
+    await clickItemAction(page, 'Sal', 'list.more')
     await removeItem(page, 'Sal')
-    await tickBox(page, 'Ovos').click()
+    await itemCheckbox(page, 'Ovos').click()
     isHolding = false
     // What the page has given up meanwhile, and asked again, goes nowhere.
     for (const route of held) await route.continue()
-    await seeKeepingLogin(page)
-    await sendLogin(page, client.account)
-    await seeSent(page, 7)
+    await expectLoginWithPendingChanges(page)
+    await submitLoginForm(page, client.account)
+    await expectSentSummary(page, 7)
     await client.login(client.account)
-    await seeSaved(client, ['5 Pão', '✓ 5 Leite', '✓ 5 Ovos'])
-    await seeList(page, ['5 Pão Mercado', '✓ Ovos 5 · Mercado', '✓ Leite 5 · Mercado'])
+    await expectSavedItems(client, ['5 Pão', '✓ 5 Leite', '✓ 5 Ovos'])
+    await expectListRows(page, ['5 Pão Mercado', '✓ Ovos 5 · Mercado', '✓ Leite 5 · Mercado'])
   })
 
   test('keeps for its account what was tapped: whoever else signs in in that tab gets nothing of it', async t => {
@@ -101,58 +101,58 @@ describe('a session that ends while the list is open', suiteOptions, () => {
     const other = await signedIn(t, site.server)
     await other.addItem({ tipo: 'Chá' })
     await client.logout()
-    await tickBox(page, 'Leite').click()
-    await seeKeepingLogin(page)
-    const asked: string[] = []
+    await itemCheckbox(page, 'Leite').click()
+    await expectLoginWithPendingChanges(page)
+    const postedUrls: string[] = []
     page.on('request', request => {
-      if (request.method() === 'POST' && !request.url().endsWith('/login')) asked.push(request.url())
+      if (request.method() === 'POST' && !request.url().endsWith('/login')) postedUrls.push(request.url())
     })
-    await sendLogin(page, other.account)
-    await seeList(page, ['5 Chá Mercado'])
-    await tickBox(page, 'Chá').click()
-    await page.getByText(say('list.js.ticked', { type: 'Chá' })).waitFor()
+    await submitLoginForm(page, other.account)
+    await expectListRows(page, ['5 Chá Mercado'])
+    await itemCheckbox(page, 'Chá').click()
+    await page.getByText(translate('list.js.ticked', { type: 'Chá' })).waitFor()
     assert.deepEqual(
-      asked.map(url => new URL(url).pathname),
+      postedUrls.map(url => new URL(url).pathname),
       [`/listas/${await page.locator('item-list').getAttribute('list')}/marcar`],
       'its own tick alone'
     )
-    await forgetSession(page)
+    await clearSession(page)
     await page.goto('/login?next=/carrinho/')
-    await sendLogin(page, client.account)
-    await seeSent(page, 1)
-    await seeList(page, ['5 Ovos Mercado', '5 Pão Mercado', '5 Sal Mercado', '✓ Leite 5 · Mercado'])
+    await submitLoginForm(page, client.account)
+    await expectSentSummary(page, 1)
+    await expectListRows(page, ['5 Ovos Mercado', '5 Pão Mercado', '5 Sal Mercado', '✓ Leite 5 · Mercado'])
   })
 
   test('because another account signed in in another tab: what is tapped and typed here is not that one’s', async t => {
     // Where the stream tells the page of it, nothing can be tapped there any more.
-    const { page, client } = await openList(t, site, { items, isDeaf: true })
+    const { page, client } = await openList(t, site, { items, blocksEventStream: true })
     const other = await signedIn(t, site.server)
     await other.addItem({ tipo: 'Chá' })
-    await becomes(page, other)
-    await tickBox(page, 'Leite').click()
-    await page.locator('.note').getByText(say('login.kept')).waitFor()
-    await seeList(page, ['5 Chá Mercado'])
-    await seeSaved(client, ['5 Leite', '5 Ovos', '5 Pão', '5 Sal'])
-    await becomes(page, client)
+    await switchSession(page, other)
+    await itemCheckbox(page, 'Leite').click()
+    await page.locator('.note').getByText(translate('login.kept')).waitFor()
+    await expectListRows(page, ['5 Chá Mercado'])
+    await expectSavedItems(client, ['5 Leite', '5 Ovos', '5 Pão', '5 Sal'])
+    await switchSession(page, client)
     await page.goto('/carrinho/')
-    await seeSaved(client, ['5 Ovos', '5 Pão', '5 Sal', '✓ 5 Leite'])
-    await seeList(page, ['5 Ovos Mercado', '5 Pão Mercado', '5 Sal Mercado', '✓ Leite 5 · Mercado'])
+    await expectSavedItems(client, ['5 Ovos', '5 Pão', '5 Sal', '✓ 5 Leite'])
+    await expectListRows(page, ['5 Ovos Mercado', '5 Pão Mercado', '5 Sal Mercado', '✓ Leite 5 · Mercado'])
 
-    await becomes(page, other)
-    await quickField(page).fill('Prenda para a Ana')
-    await quickButton(page).click()
-    await seeList(page, ['5 Chá Mercado'])
-    await seeSaved(other, ['5 Chá'])
+    await switchSession(page, other)
+    await quickEntryField(page).fill('Prenda para a Ana')
+    await quickEntryButton(page).click()
+    await expectListRows(page, ['5 Chá Mercado'])
+    await expectSavedItems(other, ['5 Chá'])
   })
 
   test('because another account signed in in another tab: the page becomes that one’s by itself', async t => {
     const { page } = await openList(t, site, { items })
     const other = await signedIn(t, site.server)
     await other.addItem({ tipo: 'Chá' })
-    await becomes(page, other)
+    await switchSession(page, other)
     // As after a while in another tab: the page listens again.
     await page.evaluate("dispatchEvent(new Event('online'))")
-    await seeList(page, ['5 Chá Mercado'])
+    await expectListRows(page, ['5 Chá Mercado'])
   })
 
   test('because another account signed in in another tab: what waits is told, also where the page hears of that first', async t => {
@@ -161,34 +161,34 @@ describe('a session that ends while the list is open', suiteOptions, () => {
     await other.addItem({ tipo: 'Chá' })
     await page.route('**/marcar', () => {})
     // Tapped first: a page whose stream opens after the other's login has no such item any more.
-    await tickBox(page, 'Leite').click()
-    await becomes(page, other)
+    await itemCheckbox(page, 'Leite').click()
+    await switchSession(page, other)
     await page.evaluate("dispatchEvent(new Event('online'))")
-    await page.locator('.note').getByText(say('login.kept')).waitFor()
-    await seeList(page, ['5 Chá Mercado'])
+    await page.locator('.note').getByText(translate('login.kept')).waitFor()
+    await expectListRows(page, ['5 Chá Mercado'])
   })
 
-  for (const [choice, after] of [
+  for (const [choice, expectedMilk] of [
     ['list.js.send', '✓ 5 Leite'],
     ['list.js.forget', '5 Leite']
   ] as const) {
-    test(`does not tick off next week’s milk: what was tapped long before the login waits for "${say(choice)}"`, async t => {
+    test(`does not tick off next week’s milk: what was tapped long before the login waits for "${translate(choice)}"`, async t => {
       const { page, client } = await openList(t, site, { items })
       await client.logout()
-      await tickBox(page, 'Leite').click()
-      await seeKeepingLogin(page)
+      await itemCheckbox(page, 'Leite').click()
+      await expectLoginWithPendingChanges(page)
       await page.addInitScript(`{
         const { now } = Date
         Date.now = () => now() + 13 * 3600000
       }`)
-      await sendLogin(page, client.account)
+      await submitLoginForm(page, client.account)
       const questions = page.locator('#questions')
-      await questions.getByText(say('list.js.old', { count: 1 })).waitFor()
+      await questions.getByText(translate('list.js.old', { count: 1 })).waitFor()
       await client.login(client.account)
-      await seeSaved(client, ['5 Leite', '5 Ovos', '5 Pão', '5 Sal'])
-      await questions.getByRole('button', { name: say(choice) }).click()
-      await seeNothingWaits(page)
-      await seeSaved(client, ['5 Ovos', '5 Pão', '5 Sal', after].sort())
+      await expectSavedItems(client, ['5 Leite', '5 Ovos', '5 Pão', '5 Sal'])
+      await questions.getByRole('button', { name: translate(choice) }).click()
+      await expectOutboxDrained(page)
+      await expectSavedItems(client, ['5 Ovos', '5 Pão', '5 Sal', expectedMilk].sort())
       await questions.locator('button').waitFor({ state: 'detached' })
     })
   }
@@ -196,47 +196,47 @@ describe('a session that ends while the list is open', suiteOptions, () => {
   for (const storage of ['full', 'off']) {
     test(`does not say that it is kept where the browser's storage is ${storage}`, async t => {
       const { page, client } = await openList(t, site, { items })
-      const fails = `() => { throw new DOMException('no', 'QuotaExceededError') }`
+      const throwingStub = `() => { throw new DOMException('no', 'QuotaExceededError') }`
       await page.addInitScript(
         storage === 'full'
-          ? `IDBObjectStore.prototype.add = IDBObjectStore.prototype.put = ${fails}`
-          : `Object.defineProperty(window, 'indexedDB', { get: ${fails} })`
+          ? `IDBObjectStore.prototype.add = IDBObjectStore.prototype.put = ${throwingStub}`
+          : `Object.defineProperty(window, 'indexedDB', { get: ${throwingStub} })`
       )
-      await openStreaming(page, '/carrinho/')
+      await openWithEventStream(page, '/carrinho/')
       await client.logout()
-      await tickBox(page, 'Leite').click()
+      await itemCheckbox(page, 'Leite').click()
       await page.waitForURL('**/login?kept=0&next=*')
-      await page.getByText(say('login.notKept')).waitFor()
-      assert.equal(await page.getByText(say('login.kept')).count(), 0)
+      await page.getByText(translate('login.notKept')).waitFor()
+      assert.equal(await page.getByText(translate('login.kept')).count(), 0)
     })
   }
 
   test('sends what is tapped whatever another release left in the tab', async t => {
     const { page, client } = await openList(t, site, { items })
-    for (const left of ['{"taps":[]}', '[null,7,{"path":"/carrinho/marcar"}]', 'nothing']) {
+    for (const staleValue of ['{"taps":[]}', '[null,7,{"path":"/carrinho/marcar"}]', 'nothing']) {
       await page.evaluate(
-        `sessionStorage.setItem('carrinho-kept-' + document.body.dataset.user, ${JSON.stringify(left)})`
+        `sessionStorage.setItem('carrinho-kept-' + document.body.dataset.user, ${JSON.stringify(staleValue)})`
       )
       await page.reload()
-      await tickBox(page, 'Leite').click()
-      const isTicked = await tickBox(page, 'Leite').isChecked()
-      await seeSaved(client, ['5 Ovos', '5 Pão', '5 Sal', isTicked ? '✓ 5 Leite' : '5 Leite'].sort())
+      await itemCheckbox(page, 'Leite').click()
+      const isTicked = await itemCheckbox(page, 'Leite').isChecked()
+      await expectSavedItems(client, ['5 Ovos', '5 Pão', '5 Sal', isTicked ? '✓ 5 Leite' : '5 Leite'].sort())
     }
   })
 
   test('says so where part of it can not be done any more', async t => {
     const { page, client } = await openList(t, site, { items })
     await client.logout()
-    await tickBox(page, 'Leite').click()
-    await seeKeepingLogin(page)
+    await itemCheckbox(page, 'Leite').click()
+    await expectLoginWithPendingChanges(page)
     await client.login(client.account)
     await client.get('/carrinho/')
     const milk = (await client.items()).find(({ tipo }) => tipo === 'Leite')
     await client.postJson('/apagar_artigo', { id: milk?.id })
-    await sendLogin(page, client.account)
-    await seeSent(page, 1, 0)
+    await submitLoginForm(page, client.account)
+    await expectSentSummary(page, 1, 0)
     await page.locator('#questions .wrong').getByText('Leite').waitFor()
-    await seeList(
+    await expectListRows(
       page,
       untouched.filter(row => !row.includes('Leite'))
     )
@@ -247,9 +247,9 @@ describe('a session that ends while the list is open', suiteOptions, () => {
     const held: Route[] = []
     let isHolding = true
     await page.route('**/marcar', route => (isHolding ? void held.push(route) : route.continue()))
-    await tickBox(page, 'Leite').click()
-    await tickBox(page, 'Pão').click()
-    await tickBox(page, 'Pão').click()
+    await itemCheckbox(page, 'Leite').click()
+    await itemCheckbox(page, 'Pão').click()
+    await itemCheckbox(page, 'Pão').click()
     await eventually(async () => assert.ok(held.length > 0))
     isHolding = false
     const order: string[] = []
@@ -259,24 +259,24 @@ describe('a session that ends while the list is open', suiteOptions, () => {
     await page.clock.install()
     await page.clock.pauseAt(Date.now() + 60_000)
     await logOut(page)
-    await page.getByText(say('flash.signedOut')).waitFor()
+    await page.getByText(translate('flash.signedOut')).waitFor()
     assert.deepEqual(order, ['tick', 'tick', 'tick', 'log-out'])
     await client.login(client.account)
-    await seeSaved(client, ['5 Ovos', '5 Pão', '5 Sal', '✓ 5 Leite'])
+    await expectSavedItems(client, ['5 Ovos', '5 Pão', '5 Sal', '✓ 5 Leite'])
   })
 
   test('is no different from a page that is left before there is an answer', async t => {
     const { page, client } = await openList(t, site, { items })
     const held: Route[] = []
     await page.route('**/marcar', route => void held.push(route))
-    await tickBox(page, 'Leite').click()
+    await itemCheckbox(page, 'Leite').click()
     await eventually(async () => assert.ok(held.length > 0))
-    await tickBox(page, 'Leite').click()
-    await tickBox(page, 'Pão').click()
+    await itemCheckbox(page, 'Leite').click()
+    await itemCheckbox(page, 'Pão').click()
     await page.unroute('**/marcar')
     await page.goto('/servidor')
-    await seeSaved(client, ['5 Leite', '5 Ovos', '5 Sal', '✓ 5 Pão'])
+    await expectSavedItems(client, ['5 Leite', '5 Ovos', '5 Sal', '✓ 5 Pão'])
     await page.goto('/carrinho/')
-    await seeList(page, ['5 Ovos Mercado', '5 Leite Mercado', '5 Sal Mercado', '✓ Pão 5 · Mercado'])
+    await expectListRows(page, ['5 Ovos Mercado', '5 Leite Mercado', '5 Sal Mercado', '✓ Pão 5 · Mercado'])
   })
 })

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Page } from 'playwright-core'
 import { eventually } from '../helper.ts'
-import { browserSite, openList, say, suiteOptions } from './browser.ts'
+import { BROWSER_SUITE_OPTIONS, openList, sharedBrowserSite, translate } from './browser.ts'
 
 const items = [
   { tipo: 'Leite', quantidade: 6, local: 'Mercado' },
@@ -10,10 +10,10 @@ const items = [
 ]
 
 /** What the page asked the device for. No test browser has another app to share with, or a printer. */
-const asked = (page: Page) => page.evaluate(() => Reflect.get(globalThis, 'asked') as unknown[])
+const getDeviceCalls = (page: Page) => page.evaluate(() => Reflect.get(globalThis, 'asked') as unknown[])
 
-describe('a list that is sent or printed', suiteOptions, () => {
-  const site = browserSite()
+describe('a list that is sent or printed', BROWSER_SUITE_OPTIONS, () => {
+  const site = sharedBrowserSite()
 
   test('goes to another app as text, with its title', async t => {
     const { page } = await openList(t, site, { items })
@@ -23,8 +23,10 @@ describe('a list that is sent or printed', suiteOptions, () => {
     await page.goto('/carrinho/texto')
     const text = await page.getByRole('textbox').inputValue()
     for (const { tipo, local } of items) assert.ok(text.includes(tipo) && text.includes(local), text)
-    await page.getByRole('button', { name: say('text.js.share') }).click()
-    await eventually(async () => assert.deepEqual(await asked(page), [{ title: say('list.title'), text }]))
+    await page.getByRole('button', { name: translate('text.js.share') }).click()
+    await eventually(async () =>
+      assert.deepEqual(await getDeviceCalls(page), [{ title: translate('list.title'), text }])
+    )
   })
 
   // One after the other: Chromium empties the clipboard when the window closes that filled it, also under another test.
@@ -33,13 +35,17 @@ describe('a list that is sent or printed', suiteOptions, () => {
       const { page } = await openList(t, site, { items, permissions: ['clipboard-read', 'clipboard-write'] })
       if (!hasClipboard) await page.addInitScript('Object.defineProperty(navigator, "clipboard", { value: undefined })')
       await page.goto('/carrinho/texto')
-      assert.equal(await page.getByRole('button', { name: say('text.js.share') }).count(), 0, 'there is no other app')
+      assert.equal(
+        await page.getByRole('button', { name: translate('text.js.share') }).count(),
+        0,
+        'there is no other app'
+      )
       const text = await page.getByRole('textbox').inputValue()
-      await page.getByRole('button', { name: say('text.js.copy') }).click()
-      await page.getByText(say('text.js.copied')).waitFor()
+      await page.getByRole('button', { name: translate('text.js.copy') }).click()
+      await page.getByText(translate('text.js.copied')).waitFor()
       // As the shopper pastes it: into the field of a list.
       await page.goto('/carrinho/')
-      const field = page.getByLabel(say('quick.label'), { exact: true })
+      const field = page.getByLabel(translate('quick.label'), { exact: true })
       await field.press('ControlOrMeta+v')
       await eventually(async () => assert.equal(await field.inputValue(), text))
     }
@@ -49,12 +55,12 @@ describe('a list that is sent or printed', suiteOptions, () => {
     const { page } = await openList(t, site, { items })
     await page.addInitScript('globalThis.asked = []; globalThis.print = () => asked.push("print")')
     await page.goto('/carrinho/imprimir')
-    const button = page.getByRole('button', { name: say('print.js.print') })
+    const button = page.getByRole('button', { name: translate('print.js.print') })
     await button.click()
-    assert.deepEqual(await asked(page), ['print'])
+    assert.deepEqual(await getDeviceCalls(page), ['print'])
     await page.emulateMedia({ media: 'print' })
     await button.waitFor({ state: 'hidden' })
-    for (const around of ['header.top', 'footer.foot']) await page.locator(around).waitFor({ state: 'hidden' })
+    for (const chrome of ['header.top', 'footer.foot']) await page.locator(chrome).waitFor({ state: 'hidden' })
     for (const { tipo } of items) await page.getByText(tipo).waitFor()
   })
 })

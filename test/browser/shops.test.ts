@@ -1,26 +1,26 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { signedIn } from '../helper.ts'
-import { browserSite, openPage, say, suiteOptions } from './browser.ts'
+import { BROWSER_SUITE_OPTIONS, openPage, sharedBrowserSite, translate } from './browser.ts'
 
-describe('the order of shops in a browser', suiteOptions, () => {
-  const site = browserSite()
+describe('the order of shops in a browser', BROWSER_SUITE_OPTIONS, () => {
+  const site = sharedBrowserSite()
 
-  for (const where of ['/lojas', '/lojas?loja=Lidl']) {
-    test(`${where}: a row is dragged to another place, and by the buttons, and both last`, async t => {
+  for (const path of ['/lojas', '/lojas?loja=Lidl']) {
+    test(`${path}: a row is dragged to another place, and by the buttons, and both last`, async t => {
       const client = await signedIn(t, site.server)
       const names = ['Aldi', 'Bazar', 'Lidl', 'Talho']
       for (const name of names) {
-        await client.addItem(where === '/lojas' ? { tipo: 'Sal', local: name } : { tipo: name, local: 'Lidl' })
+        await client.addItem(path === '/lojas' ? { tipo: 'Sal', local: name } : { tipo: name, local: 'Lidl' })
       }
       const page = await openPage(t, site, { as: client })
       await page.setViewportSize({ width: 360, height: 740 })
-      await page.goto(where)
-      const see = async (order: string[]) => {
+      await page.goto(path)
+      const expectOrder = async (order: string[]) => {
         await page.locator('.order .name').first().waitFor()
         assert.deepEqual(await page.locator('.order .name').allInnerTexts(), order)
       }
-      await see(names)
+      await expectOrder(names)
 
       const drag = async (from: number, to: number) => {
         // Away from the edges, where dragging scrolls.
@@ -30,23 +30,23 @@ describe('the order of shops in a browser', suiteOptions, () => {
         assert.ok(start && end)
         await page.mouse.move(start.x, start.y)
         await page.mouse.down()
-        const down = end.y > start.y ? 12 : -12
-        await page.mouse.move(end.x, end.y + down, { steps: 8 })
+        const overshoot = end.y > start.y ? 12 : -12
+        await page.mouse.move(end.x, end.y + overshoot, { steps: 8 })
         await Promise.all([page.waitForNavigation(), page.mouse.up()])
       }
       await drag(0, 2)
-      await page.getByText(say('flash.placed', { name: 'Aldi', place: 3 })).waitFor()
-      await see(['Bazar', 'Lidl', 'Aldi', 'Talho'])
+      await page.getByText(translate('flash.placed', { name: 'Aldi', place: 3 })).waitFor()
+      await expectOrder(['Bazar', 'Lidl', 'Aldi', 'Talho'])
       await drag(3, 0)
-      await see(['Talho', 'Bazar', 'Lidl', 'Aldi'])
+      await expectOrder(['Talho', 'Bazar', 'Lidl', 'Aldi'])
       await drag(0, 3)
-      await see(['Bazar', 'Lidl', 'Aldi', 'Talho'])
+      await expectOrder(['Bazar', 'Lidl', 'Aldi', 'Talho'])
 
-      const up = page.getByRole('button', { name: `${say('shops.up')}: Talho`, exact: true })
+      const up = page.getByRole('button', { name: `${translate('shops.up')}: Talho`, exact: true })
       await Promise.all([page.waitForNavigation(), up.press('Enter')])
-      await see(['Bazar', 'Lidl', 'Talho', 'Aldi'])
+      await expectOrder(['Bazar', 'Lidl', 'Talho', 'Aldi'])
       await page.reload()
-      await see(['Bazar', 'Lidl', 'Talho', 'Aldi'])
+      await expectOrder(['Bazar', 'Lidl', 'Talho', 'Aldi'])
     })
   }
 })

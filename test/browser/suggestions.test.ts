@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { eventually, newAccount, signedIn } from '../helper.ts'
-import { browserSite, openPage, say, seeFocus, suiteOptions } from './browser.ts'
+import { BROWSER_SUITE_OPTIONS, expectFocus, openPage, sharedBrowserSite, translate } from './browser.ts'
 
-describe('with scripts', suiteOptions, () => {
-  const site = browserSite()
+describe('with scripts', BROWSER_SUITE_OPTIONS, () => {
+  const site = sharedBrowserSite()
 
   test('usual things are added by a tap each and one for all, and the button says how many', async t => {
     const client = await signedIn(t, site.server)
@@ -18,9 +18,9 @@ describe('with scripts', suiteOptions, () => {
       assert.equal(await page.getByRole('checkbox').count(), 3)
     })
     await page.getByRole('checkbox', { name: 'Arroz' }).click()
-    await page.getByRole('button', { name: say('usual.js.one') }).waitFor()
+    await page.getByRole('button', { name: translate('usual.js.one') }).waitFor()
     await page.getByRole('checkbox', { name: 'Pão' }).click()
-    await page.getByRole('button', { name: say('usual.js.many', { count: 2 }) }).click()
+    await page.getByRole('button', { name: translate('usual.js.many', { count: 2 }) }).click()
     await page.waitForURL('**/carrinho/')
     assert.deepEqual((await client.items()).map(({ tipo }) => tipo).sort(), ['Arroz', 'Pão'])
     await client.addItem({ tipo: 'Leite' })
@@ -33,13 +33,13 @@ describe('with scripts', suiteOptions, () => {
     const account = newAccount()
     const email = `${account.email.split('@')[0]}@gmail`
     await page.goto('/signup')
-    await page.getByLabel(say('label.name')).fill(account.name)
-    await page.getByLabel(say('label.email')).fill(email)
-    await page.getByLabel(say('label.password')).fill(account.password)
-    await page.getByRole('button', { name: say('signup.title') }).click()
-    const meant = page.getByRole('button', { name: say('email.use', { email: `${email}.com` }) })
-    await seeFocus(meant)
-    await meant.click()
+    await page.getByLabel(translate('label.name')).fill(account.name)
+    await page.getByLabel(translate('label.email')).fill(email)
+    await page.getByLabel(translate('label.password')).fill(account.password)
+    await page.getByRole('button', { name: translate('signup.title') }).click()
+    const correctionButton = page.getByRole('button', { name: translate('email.use', { email: `${email}.com` }) })
+    await expectFocus(correctionButton)
+    await correctionButton.click()
     await page.waitForURL('**/carrinho/')
     await page.goto('/conta')
     await page.getByText(`${email}.com`).first().waitFor()

@@ -1,58 +1,58 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { eventually, tcpProxy, wait } from '../helper.ts'
+import { eventually, startTcpProxy, wait } from '../helper.ts'
 import {
-  amountButton,
-  browserSite,
+  BROWSER_SUITE_OPTIONS,
+  clickItemAction,
+  expectFocus,
+  expectListRows,
+  expectSavedItems,
+  itemCheckbox,
   openList,
-  pressInPanel,
-  quickField,
+  quantityButton,
+  quickEntryField,
   refreshList,
   removeItem,
-  say,
-  seeFocus,
-  seeList,
-  seeSaved,
-  suiteOptions,
-  tickBox
+  sharedBrowserSite,
+  translate
 } from './browser.ts'
 
-describe('ticking in a browser', suiteOptions, () => {
-  const site = browserSite()
+describe('ticking in a browser', BROWSER_SUITE_OPTIONS, () => {
+  const site = sharedBrowserSite()
   const items = ['Sal', 'Pão', 'Leite'].map(tipo => ({ tipo }))
-  const open = ['5 Leite Mercado', '5 Pão Mercado', '5 Sal Mercado']
+  const untickedRows = ['5 Leite Mercado', '5 Pão Mercado', '5 Sal Mercado']
 
   test('quick taps on a server that is away end where the finger left them', async t => {
-    const proxy = await tcpProxy(t, site.server.port)
-    const way = { baseURL: `http://127.0.0.1:${proxy.port}`, losesConnections: true }
-    const { page, client } = await openList(t, site, { items, ...way })
+    const proxy = await startTcpProxy(t, site.server.port)
+    const proxyOptions = { baseURL: `http://127.0.0.1:${proxy.port}`, allowsNetworkErrors: true }
+    const { page, client } = await openList(t, site, { items, ...proxyOptions })
     await proxy.cut()
-    for (let tap = 0; tap < 5; tap++) await tickBox(page, 'Leite').click()
-    for (let tap = 0; tap < 4; tap++) await tickBox(page, 'Pão').click()
+    for (let tap = 0; tap < 5; tap++) await itemCheckbox(page, 'Leite').click()
+    for (let tap = 0; tap < 4; tap++) await itemCheckbox(page, 'Pão').click()
     await page
       .locator('outbox-state')
-      .getByText(say('list.js.unsentCount', { count: 9 }))
+      .getByText(translate('list.js.unsentCount', { count: 9 }))
       .waitFor()
-    assert.equal(await tickBox(page, 'Leite').isChecked(), true)
-    assert.equal(await tickBox(page, 'Pão').isChecked(), false)
+    assert.equal(await itemCheckbox(page, 'Leite').isChecked(), true)
+    assert.equal(await itemCheckbox(page, 'Pão').isChecked(), false)
     await proxy.restore()
-    await seeList(page, ['5 Pão Mercado', '5 Sal Mercado', '✓ Leite 5 · Mercado'])
-    await seeSaved(client, ['5 Pão', '5 Sal', '✓ 5 Leite'])
+    await expectListRows(page, ['5 Pão Mercado', '5 Sal Mercado', '✓ Leite 5 · Mercado'])
+    await expectSavedItems(client, ['5 Pão', '5 Sal', '✓ 5 Leite'])
   })
 
   for (const width of [320, 360, 1280]) {
     test(`what takes a short message back is beside it, in a window of ${width} px`, async t => {
       const { page } = await openList(t, site, { items, viewport: { width, height: 740 } })
-      const note = page.locator('toast-region .note')
+      const toast = page.locator('toast-region .note')
       for (const type of ['Sal', 'Pão']) {
-        await tickBox(page, type).click()
-        await note.getByText(say('list.js.ticked', { type })).waitFor()
+        await itemCheckbox(page, type).click()
+        await toast.getByText(translate('list.js.ticked', { type })).waitFor()
       }
       // On a slow machine the first is there before the second is ticked.
       await page.locator('.done li').nth(1).waitFor()
       await page.locator('button.clear').click()
-      await note.getByText(say('list.js.cleared', { count: 2 })).waitFor()
-      const [text, button] = await Promise.all([note.locator('p').boundingBox(), note.locator('.undo').boundingBox()])
+      await toast.getByText(translate('list.js.cleared', { count: 2 })).waitFor()
+      const [text, button] = await Promise.all([toast.locator('p').boundingBox(), toast.locator('.undo').boundingBox()])
       assert.ok(text && button)
       assert.ok(button.y < text.y + text.height && button.x >= text.x, JSON.stringify({ text, button }))
     })
@@ -69,13 +69,13 @@ describe('ticking in a browser', suiteOptions, () => {
       return route.continue()
     })
     await page.goto('/carrinho/', { waitUntil: 'commit' })
-    await tickBox(page, 'Leite').check()
+    await itemCheckbox(page, 'Leite').check()
     assert.equal(await page.locator('style').count(), 0, 'the scripts are in the page itself')
     release()
-    await page.getByText(say('list.js.ticked', { type: 'Leite' })).waitFor()
-    await seeList(page, ['5 Pão Mercado', '5 Sal Mercado', '✓ Leite 5 · Mercado'])
+    await page.getByText(translate('list.js.ticked', { type: 'Leite' })).waitFor()
+    await expectListRows(page, ['5 Pão Mercado', '5 Sal Mercado', '✓ Leite 5 · Mercado'])
     await page.goto('/carrinho/')
-    assert.equal(await tickBox(page, 'Leite').isChecked(), true)
+    assert.equal(await itemCheckbox(page, 'Leite').isChecked(), true)
   })
 
   test('rows stay where they are until three seconds after the last tap, then what is ticked goes down', async t => {
@@ -83,107 +83,107 @@ describe('ticking in a browser', suiteOptions, () => {
     // Stopped: how long this machine takes is no part of the three seconds.
     await page.clock.install()
     await page.clock.pauseAt(Date.now() + 60_000)
-    await tickBox(page, 'Leite').click()
-    await page.getByText(say('list.js.ticked', { type: 'Leite' })).waitFor()
+    await itemCheckbox(page, 'Leite').click()
+    await page.getByText(translate('list.js.ticked', { type: 'Leite' })).waitFor()
     await page.clock.runFor(2_500)
-    await seeList(page, open)
-    await tickBox(page, 'Sal').click()
-    await page.getByText(say('list.js.ticked', { type: 'Sal' })).waitFor()
+    await expectListRows(page, untickedRows)
+    await itemCheckbox(page, 'Sal').click()
+    await page.getByText(translate('list.js.ticked', { type: 'Sal' })).waitFor()
     await page.clock.runFor(2_500)
-    await seeList(page, open)
+    await expectListRows(page, untickedRows)
     // No more than that: by the same clock the page would give up its question for the list.
     await page.clock.runFor(1_000)
-    await seeList(page, ['5 Pão Mercado', '✓ Sal 5 · Mercado', '✓ Leite 5 · Mercado'])
-    await seeFocus(tickBox(page, 'Sal'))
+    await expectListRows(page, ['5 Pão Mercado', '✓ Sal 5 · Mercado', '✓ Leite 5 · Mercado'])
+    await expectFocus(itemCheckbox(page, 'Sal'))
   })
 
   // Each on a page of its own: after an undo the page fetches the list again, and would take the next item away itself.
-  for (const [how, type] of [
+  for (const [action, type] of [
     ['ticked', 'Leite'],
-    ['counted', 'Pão']
+    ['incremented', 'Pão']
   ] as const) {
-    test(`what another device deleted meanwhile is told of when it is ${how}, and brought back`, async t => {
-      const { page, client } = await openList(t, site, { items, isDeaf: true })
+    test(`what another device deleted meanwhile is told of when it is ${action}, and brought back`, async t => {
+      const { page, client } = await openList(t, site, { items, blocksEventStream: true })
       const id = (await client.items()).find(({ tipo }) => tipo === type)?.id
       await client.postJson('/apagar_artigo', { id })
-      if (how === 'ticked') await tickBox(page, type).click()
-      else await pressInPanel(page, type, 'list.more')
-      await page.getByText(say('flash.goneOne', { type })).waitFor()
-      await page.getByRole('button', { name: say('undo.button') }).click()
-      await page.getByText(say('undo.done')).waitFor()
-      await seeList(page, open)
-      await eventually(async () => assert.equal(await tickBox(page, type).isChecked(), false))
+      if (action === 'ticked') await itemCheckbox(page, type).click()
+      else await clickItemAction(page, type, 'list.more')
+      await page.getByText(translate('flash.goneOne', { type })).waitFor()
+      await page.getByRole('button', { name: translate('undo.button') }).click()
+      await page.getByText(translate('undo.done')).waitFor()
+      await expectListRows(page, untickedRows)
+      await eventually(async () => assert.equal(await itemCheckbox(page, type).isChecked(), false))
     })
   }
 
   test('what was done is taken back where it is said, without a reload', async t => {
     const { page } = await openList(t, site, { items })
-    await tickBox(page, 'Leite').click()
-    await page.getByText(say('list.js.ticked', { type: 'Leite' })).waitFor()
-    await page.getByRole('button', { name: say('undo.button') }).click()
-    await page.getByText(say('undo.done')).waitFor()
-    await seeList(page, open)
-    await eventually(async () => assert.equal(await tickBox(page, 'Leite').isChecked(), false))
+    await itemCheckbox(page, 'Leite').click()
+    await page.getByText(translate('list.js.ticked', { type: 'Leite' })).waitFor()
+    await page.getByRole('button', { name: translate('undo.button') }).click()
+    await page.getByText(translate('undo.done')).waitFor()
+    await expectListRows(page, untickedRows)
+    await eventually(async () => assert.equal(await itemCheckbox(page, 'Leite').isChecked(), false))
     await removeItem(page, 'Pão')
-    await page.getByText(say('list.js.removed', { type: 'Pão' })).waitFor()
-    await page.getByRole('button', { name: say('undo.button') }).click()
-    await seeList(page, open)
+    await page.getByText(translate('list.js.removed', { type: 'Pão' })).waitFor()
+    await page.getByRole('button', { name: translate('undo.button') }).click()
+    await expectListRows(page, untickedRows)
   })
 
   test('with the keyboard one goes on at the item that an undo was about', async t => {
     const { page } = await openList(t, site, { items })
-    const undo = page.getByRole('button', { name: say('undo.button') })
+    const undo = page.getByRole('button', { name: translate('undo.button') })
     await page.route('**/carrinho/', async route => {
       await wait(500)
       return route.continue()
     })
-    await amountButton(page, 'Pão').press('Enter')
-    for (const [act, told] of [
+    await quantityButton(page, 'Pão').press('Enter')
+    for (const [control, messageKey] of [
       [page.locator('.panel .bad'), 'list.js.removed'],
-      [tickBox(page, 'Pão'), 'list.js.ticked']
+      [itemCheckbox(page, 'Pão'), 'list.js.ticked']
     ] as const) {
-      await act.press('Space')
-      await page.getByText(say(told, { type: 'Pão' })).waitFor()
+      await control.press('Space')
+      await page.getByText(translate(messageKey, { type: 'Pão' })).waitFor()
       await undo.press('Enter')
-      await page.getByText(say('undo.done')).waitFor()
+      await page.getByText(translate('undo.done')).waitFor()
       // The list is asked for a second time before the first answer is there.
       await refreshList(page)
-      await seeList(page, open)
-      await seeFocus(tickBox(page, 'Pão'))
+      await expectListRows(page, untickedRows)
+      await expectFocus(itemCheckbox(page, 'Pão'))
     }
   })
 
   test('Ctrl+Z undoes one change after the other, but not in a field, and Escape closes what is said', async t => {
     const { page } = await openList(t, site, { items })
-    const note = page.locator('toast-region .note')
+    const toast = page.locator('toast-region .note')
     for (const type of ['Leite', 'Pão']) {
-      await tickBox(page, type).press('Space')
-      await page.getByText(say('list.js.ticked', { type })).waitFor()
+      await itemCheckbox(page, type).press('Space')
+      await page.getByText(translate('list.js.ticked', { type })).waitFor()
     }
-    await quickField(page).fill('chá')
-    await quickField(page).press('Control+z')
-    await tickBox(page, 'Sal').focus()
+    await quickEntryField(page).fill('chá')
+    await quickEntryField(page).press('Control+z')
+    await itemCheckbox(page, 'Sal').focus()
     for (const type of ['Pão', 'Leite']) {
-      assert.equal(await tickBox(page, type).isChecked(), true)
+      assert.equal(await itemCheckbox(page, type).isChecked(), true)
       await page.keyboard.press('Control+z')
-      await page.getByText(say('undo.done')).waitFor()
-      await eventually(async () => assert.equal(await tickBox(page, type).isChecked(), false))
+      await page.getByText(translate('undo.done')).waitFor()
+      await eventually(async () => assert.equal(await itemCheckbox(page, type).isChecked(), false))
     }
     await page.keyboard.press('Escape')
-    await note.waitFor({ state: 'detached' })
-    await seeList(page, open)
+    await toast.waitFor({ state: 'detached' })
+    await expectListRows(page, untickedRows)
   })
 
   test('the button that undoes comes next after what was just used, and goes once something else is done', async t => {
     const { page } = await openList(t, site, { items })
-    await tickBox(page, 'Leite').press('Space')
-    const undo = page.getByRole('button', { name: say('undo.button') })
+    await itemCheckbox(page, 'Leite').press('Space')
+    const undo = page.getByRole('button', { name: translate('undo.button') })
     await undo.waitFor()
     await page.keyboard.press('Tab')
-    await seeFocus(undo)
+    await expectFocus(undo)
     await page.keyboard.press('Shift+Tab')
-    await seeFocus(tickBox(page, 'Leite'))
-    await quickField(page).fill('c')
+    await expectFocus(itemCheckbox(page, 'Leite'))
+    await quickEntryField(page).fill('c')
     await undo.waitFor({ state: 'detached' })
   })
 
@@ -196,35 +196,35 @@ describe('ticking in a browser', suiteOptions, () => {
     })
     await client.addItem({ tipo: 'Chá' }, { note: 'do verde' })
     await page.reload()
-    const rowOf = (type: string) => page.locator('#items li', { hasText: type })
-    await rowOf('Chá').locator('.m').tap()
-    assert.equal(await tickBox(page, 'Chá').isChecked(), true)
-    const { width, height } = (await rowOf('Leite').locator('label').boundingBox()) ?? assert.fail()
+    const getRow = (type: string) => page.locator('#items li', { hasText: type })
+    await getRow('Chá').locator('.m').tap()
+    assert.equal(await itemCheckbox(page, 'Chá').isChecked(), true)
+    const { width, height } = (await getRow('Leite').locator('label').boundingBox()) ?? assert.fail()
     assert.ok(width > 240, `${width}`)
-    await rowOf('Leite')
+    await getRow('Leite')
       .locator('label')
       .tap({ position: { x: width - 3, y: height - 3 } })
-    assert.equal(await tickBox(page, 'Leite').isChecked(), true)
+    assert.equal(await itemCheckbox(page, 'Leite').isChecked(), true)
 
     // As these two go to the basket, the others move.
     await page.locator('.done li').nth(1).waitFor()
-    const [bread, salt] = [await rowOf('Pão').boundingBox(), await rowOf('Sal').boundingBox()]
+    const [bread, salt] = [await getRow('Pão').boundingBox(), await getRow('Sal').boundingBox()]
     await page.mouse.move(150, (bread?.y ?? 0) + 20)
     await page.mouse.down()
     await page.mouse.move(150, (salt?.y ?? 0) + 20)
     await page.mouse.up()
 
     const devtools = await page.context().newCDPSession(page)
-    const touch = (type: 'touchStart' | 'touchMove' | 'touchEnd', at: number[]) =>
-      devtools.send('Input.dispatchTouchEvent', { type, touchPoints: at.map(touchY => ({ x: 150, y: touchY })) })
+    const touch = (type: 'touchStart' | 'touchMove' | 'touchEnd', ys: number[]) =>
+      devtools.send('Input.dispatchTouchEvent', { type, touchPoints: ys.map(touchY => ({ x: 150, y: touchY })) })
     await page.evaluate(`document.querySelector('#items').scrollIntoView()`)
-    const from = (await rowOf('Pão').boundingBox())?.y ?? 0
+    const from = (await getRow('Pão').boundingBox())?.y ?? 0
     const before = await page.evaluate('scrollY')
     await touch('touchStart', [from + 20])
-    for (let way = 10; way <= 120; way += 10) await touch('touchMove', [from + 20 - way])
+    for (let offset = 10; offset <= 120; offset += 10) await touch('touchMove', [from + 20 - offset])
     await touch('touchEnd', [])
     await eventually(async () => assert.notEqual(await page.evaluate('scrollY'), before))
-    for (const type of ['Pão', 'Sal']) assert.equal(await tickBox(page, type).isChecked(), false, type)
+    for (const type of ['Pão', 'Sal']) assert.equal(await itemCheckbox(page, type).isChecked(), false, type)
   })
 
   test('− and + keep the unit, say it, and stop at the last one; what can be done closes when one goes elsewhere', async t => {
@@ -233,20 +233,20 @@ describe('ticking in a browser', suiteOptions, () => {
     await client.post('/carrinho/', { entry: '2 latas atum\n200 g fiambre' })
     await page.reload()
     const panel = page.locator('.panel')
-    await pressInPanel(page, 'fiambre', 'list.more')
-    await page.getByText(say('list.js.counted', { type: 'fiambre', amount: '300 g' })).waitFor()
-    await amountButton(page, 'atum').click()
+    await clickItemAction(page, 'fiambre', 'list.more')
+    await page.getByText(translate('list.js.counted', { type: 'fiambre', amount: '300 g' })).waitFor()
+    await quantityButton(page, 'atum').click()
     assert.equal(await panel.count(), 1, 'there is one for the list')
-    const less = panel.getByRole('button', { name: say('list.less') })
+    const less = panel.getByRole('button', { name: translate('list.less') })
     await less.click()
-    await page.getByText(say('list.js.counted', { type: 'atum', amount: '1 lata' })).waitFor()
+    await page.getByText(translate('list.js.counted', { type: 'atum', amount: '1 lata' })).waitFor()
     await less.click({ force: true })
     await eventually(async () =>
       assert.deepEqual((await client.items()).map(({ quantidade }) => quantidade).sort(), [1, 300])
     )
     // The list is fetched again meanwhile, and one goes on.
     await refreshList(page)
-    await pressInPanel(page, 'atum', 'list.more')
+    await clickItemAction(page, 'atum', 'list.more')
     await panel.getByText('2 latas', { exact: true }).waitFor()
     await page.locator('h1').click()
     assert.equal(await panel.count(), 0)
@@ -257,41 +257,41 @@ describe('ticking in a browser', suiteOptions, () => {
     const { page } = await openList(t, site, { items, ...phone })
     const salt = page.locator('#items li', { hasText: 'Sal' }).locator('.i')
     for (const [opener, opened] of [
-      [amountButton(page, 'Leite'), page.locator('.panel')],
+      [quantityButton(page, 'Leite'), page.locator('.panel')],
       [page.locator('.menu summary'), page.locator('.menu[open]')]
     ] as const) {
-      for (const place of [salt, tickBox(page, 'Sal')]) {
+      for (const target of [salt, itemCheckbox(page, 'Sal')]) {
         await opener.tap()
         await opened.waitFor()
-        await place.tap({ position: { x: 5, y: 10 } })
+        await target.tap({ position: { x: 5, y: 10 } })
         await opened.waitFor({ state: 'detached' })
-        assert.equal(await tickBox(page, 'Sal').isChecked(), false)
+        assert.equal(await itemCheckbox(page, 'Sal').isChecked(), false)
       }
     }
-    await amountButton(page, 'Sal').tap()
-    await amountButton(page, 'Leite').tap()
+    await quantityButton(page, 'Sal').tap()
+    await quantityButton(page, 'Leite').tap()
     await page.getByRole('group', { name: 'Leite' }).waitFor()
     await salt.tap()
     await salt.tap()
-    assert.equal(await tickBox(page, 'Sal').isChecked(), true)
+    assert.equal(await itemCheckbox(page, 'Sal').isChecked(), true)
   })
 
   test('what is deleted and written again at once is there, and the deleted row is not', async t => {
     const { page } = await openList(t, site, { items })
     await removeItem(page, 'Leite')
-    await page.getByText(say('list.js.removed', { type: 'Leite' })).waitFor()
+    await page.getByText(translate('list.js.removed', { type: 'Leite' })).waitFor()
     await page.clock.install()
     await page.clock.pauseAt(Date.now() + 60_000)
     await page.locator('#f-entry').fill('leite @Mercado')
     await page.locator('#f-entry').press('Enter')
-    await seeList(page, ['1 leite Mercado', '5 Pão Mercado', '5 Sal Mercado'])
+    await expectListRows(page, ['1 leite Mercado', '5 Pão Mercado', '5 Sal Mercado'])
     assert.equal(await page.locator('.going').count(), 0)
   })
 
   test('quick + taps all count', async t => {
     const { page, client } = await openList(t, site, { items: [{ tipo: 'Leite' }] })
-    for (let tap = 0; tap < 7; tap++) await pressInPanel(page, 'Leite', 'list.more')
-    await seeList(page, ['12 Leite Mercado'])
+    for (let tap = 0; tap < 7; tap++) await clickItemAction(page, 'Leite', 'list.more')
+    await expectListRows(page, ['12 Leite Mercado'])
     await eventually(async () => assert.equal((await client.items())[0]?.quantidade, 12))
   })
 })

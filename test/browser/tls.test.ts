@@ -4,23 +4,25 @@ import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { describe, test } from 'node:test'
 import { promisify } from 'node:util'
-import { freePort, newAccount, skipWithoutHaproxy, startHaproxy, startServer, tempFolder } from '../helper.ts'
-import { browserSite, openPage, pressLogOut, say, suiteOptions } from './browser.ts'
+import { createTempFolder, freePort, newAccount, skipWithoutHaproxy, startHaproxy, startServer } from '../helper.ts'
+import { BROWSER_SUITE_OPTIONS, clickLogOut, openPage, sharedBrowserSite, translate } from './browser.ts'
 
 const run = promisify(execFile)
 
-describe('behind TLS, ended by HAProxy', { skip: suiteOptions.skip || (skipWithoutHaproxy() ?? false) }, () => {
-  const site = browserSite()
+describe('behind TLS, ended by HAProxy', {
+  skip: BROWSER_SUITE_OPTIONS.skip || (skipWithoutHaproxy() ?? false)
+}, () => {
+  const site = sharedBrowserSite()
 
   test('a browser keeps the cookies, and logging out takes what scripts kept and nothing that the page needs', async t => {
-    const folder = await tempFolder(t)
+    const folder = await createTempFolder(t)
     const [key, certificate] = [join(folder, 'key.pem'), join(folder, 'certificate.pem')]
     await run('openssl', [
       ...['req', '-x509', '-newkey', 'rsa:2048', '-nodes', '-days', '2', '-subj', '/CN=localhost'],
       ...['-addext', 'subjectAltName=DNS:localhost', '-keyout', key, '-out', certificate]
     ])
-    const both = join(folder, 'both.pem')
-    await writeFile(both, `${await readFile(certificate, 'utf8')}${await readFile(key, 'utf8')}`)
+    const combinedPem = join(folder, 'both.pem')
+    await writeFile(combinedPem, `${await readFile(certificate, 'utf8')}${await readFile(key, 'utf8')}`)
     const server = await startServer(t, { ...site.database.env, PORT: String(await freePort()) })
     const haproxy = await startHaproxy(
       t,
@@ -34,7 +36,7 @@ defaults
   timeout server 10s
   option forwardfor
 frontend in
-  bind 127.0.0.1:${port} ssl crt ${both}
+  bind 127.0.0.1:${port} ssl crt ${combinedPem}
   http-request set-header X-Forwarded-Proto https
   default_backend web
 backend web
@@ -45,23 +47,27 @@ backend web
     const page = await openPage(t, site, { baseURL: url, ignoreHTTPSErrors: true })
     const account = newAccount()
     await page.goto(`${url}/signup`)
-    await page.getByLabel(say('label.name')).fill(account.name)
-    await page.getByLabel(say('label.email')).fill(account.email)
-    await page.getByLabel(say('label.password')).fill(account.password)
-    await page.getByRole('button', { name: say('signup.title') }).click()
-    await page.getByRole('heading', { name: say('list.title') }).waitFor()
-    const names = async () => (await page.context().cookies()).map(({ name }) => name).sort()
-    assert.deepEqual(await names(), ['__Host-carrinho_csrf', '__Host-carrinho_known', '__Host-carrinho_session'])
+    await page.getByLabel(translate('label.name')).fill(account.name)
+    await page.getByLabel(translate('label.email')).fill(account.email)
+    await page.getByLabel(translate('label.password')).fill(account.password)
+    await page.getByRole('button', { name: translate('signup.title') }).click()
+    await page.getByRole('heading', { name: translate('list.title') }).waitFor()
+    const getCookieNames = async () => (await page.context().cookies()).map(({ name }) => name).sort()
+    assert.deepEqual(await getCookieNames(), [
+      '__Host-carrinho_csrf',
+      '__Host-carrinho_known',
+      '__Host-carrinho_session'
+    ])
 
     await page.getByRole('button', { name: 'Português' }).click()
-    await page.getByRole('heading', { name: say('list.title') }).waitFor()
-    const kept = () => page.evaluate('[sessionStorage.getItem("kept"), localStorage.getItem("kept")]')
+    await page.getByRole('heading', { name: translate('list.title') }).waitFor()
+    const readStorage = () => page.evaluate('[sessionStorage.getItem("kept"), localStorage.getItem("kept")]')
     await page.evaluate('sessionStorage.setItem("kept", "1"); localStorage.setItem("kept", "1")')
-    assert.deepEqual(await kept(), ['1', '1'])
-    await pressLogOut(page)
-    await page.locator('.note').getByText(say('flash.signedOut')).waitFor()
-    assert.deepEqual(await kept(), [null, null])
-    assert.deepEqual(await names(), ['__Host-carrinho_csrf', '__Host-carrinho_known', '__Host-carrinho_lang'])
+    assert.deepEqual(await readStorage(), ['1', '1'])
+    await clickLogOut(page)
+    await page.locator('.note').getByText(translate('flash.signedOut')).waitFor()
+    assert.deepEqual(await readStorage(), [null, null])
+    assert.deepEqual(await getCookieNames(), ['__Host-carrinho_csrf', '__Host-carrinho_known', '__Host-carrinho_lang'])
     // Before the servers are: it may still be loading an icon.
     await page.context().close()
   })

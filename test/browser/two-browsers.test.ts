@@ -2,36 +2,36 @@ import assert from 'node:assert/strict'
 import { describe, type TestContext, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Page } from 'playwright-core'
-import { join } from '../helper/invitations.ts'
+import { joinList } from '../helper/invitations.ts'
 import type { Env } from '../helper/processes.ts'
 import {
   type Client,
+  createTestDatabase,
   eventually,
-  freshDatabase,
   signedIn,
   skipWithoutHaproxy,
   startHaproxy,
   startServer,
   type TestServer,
-  webBalancer,
-  withinMs
+  TIMEOUTS,
+  webBalancerConfig
 } from '../helper.ts'
-import { launchChromium, openPage, seeNothingWaits, suiteOptions } from './browser.ts'
+import { BROWSER_SUITE_OPTIONS, expectOutboxDrained, launchChromium, openPage } from './browser.ts'
 
 /** Each does so many things, as fast as a child could. */
-const ACTIONS = 200
+const ACTIONS_PER_BROWSER = 200
 const RUNS = 20
-const AT_ONCE = 4
+const PARALLEL_RUNS = 4
 
 /** In the page: does things at random, by the page's own buttons; `who` begins the names of what is added. */
-const actAtRandom = (who: string, seed: number) => `(async () => {
+const randomActionsScript = (namePrefix: string, seed: number) => `(async () => {
   let state = ${seed}
   const random = () => {
     state = Math.imul(state ^ (state >>> 15), 2246822519) + 3266489917 | 0
     return (state >>> 0) / 2 ** 32
   }
   const field = document.querySelector('#quick textarea')
-  for (let done = 0, added = 0; done < ${ACTIONS}; done += 1) {
+  for (let done = 0, added = 0; done < ${ACTIONS_PER_BROWSER}; done += 1) {
     const rows = [...document.querySelectorAll('#items li:not(.going, .gone)')]
     const row = rows[Math.floor(random() * rows.length)]
     const chance = random()
@@ -39,7 +39,7 @@ const actAtRandom = (who: string, seed: number) => `(async () => {
     if (!row || (chance < 0.25 && field.value === '')) {
       added += 1
       // In letters: a number would be a quantity.
-      field.value = '${who} ' + added.toString(2).replace(/0/g, 'a').replace(/1/g, 'e')
+      field.value = '${namePrefix} ' + added.toString(2).replace(/0/g, 'a').replace(/1/g, 'e')
       field.form.requestSubmit()
     } else if (chance < 0.6) row.querySelector('input[name="done"]').click()
     else if (chance < 0.7 && undo) undo.click()
@@ -52,7 +52,7 @@ const actAtRandom = (who: string, seed: number) => `(async () => {
 })()`
 
 /** What everybody sees alike; who ticked something is told to the others alone. */
-const rowsOn = (page: Page): Promise<string[]> =>
+const readRows = (page: Page): Promise<string[]> =>
   page.locator('#items li:not(.gone)').evaluateAll(rows =>
     rows
       .map(row => {
@@ -63,10 +63,10 @@ const rowsOn = (page: Page): Promise<string[]> =>
   )
 
 /** Kills one web server after the other, and starts each again, until `act` has ended. */
-async function whileTheyDie<T>(t: TestContext, servers: TestServer[], env: Env, act: () => Promise<T>): Promise<T> {
-  let isOver = false
-  const dying = (async () => {
-    for (let n = 0; !isOver; n = (n + 1) % servers.length) {
+async function withRollingKills<T>(t: TestContext, servers: TestServer[], env: Env, act: () => Promise<T>): Promise<T> {
+  let isDone = false
+  const killLoop = (async () => {
+    for (let n = 0; !isDone; n = (n + 1) % servers.length) {
       const { port, name, kill } = servers[n] as TestServer
       await kill()
       servers[n] = await startServer(t, { ...env, PORT: String(port), SERVER_NAME: name })
@@ -76,74 +76,82 @@ async function whileTheyDie<T>(t: TestContext, servers: TestServer[], env: Env, 
   try {
     return await act()
   } finally {
-    isOver = true
-    await dying
+    isDone = true
+    await killLoop
   }
 }
 
-describe('two browsers', { skip: suiteOptions.skip || (skipWithoutHaproxy() ?? false) }, () => {
-  test(`that do ${ACTIONS} things each on one list, while their web servers die by turns, end with the same list`, async t => {
-    const { env, query } = await freshDatabase(t, 'mariadb')
+describe('two browsers', { skip: BROWSER_SUITE_OPTIONS.skip || (skipWithoutHaproxy() ?? false) }, () => {
+  test(`that do ${ACTIONS_PER_BROWSER} things each on one list, while their web servers die by turns, end with the same list`, async t => {
+    const { env, query } = await createTestDatabase(t, 'mariadb')
     const servers: TestServer[] = await Promise.all([startServer(t, env), startServer(t, env)])
-    const proxy = await startHaproxy(t, webBalancer(servers))
+    const proxy = await startHaproxy(t, webBalancerConfig(servers))
     const browser = await launchChromium()
     t.after(() => browser.close())
 
     /** `told`: the numbers of the changes that the page heard it has made. */
     const open = async (client: Client, path: string) => {
-      const page = await openPage(t, { browser, server: proxy }, { as: client, losesConnections: true })
-      const told: number[] = []
+      const page = await openPage(t, { browser, server: proxy }, { as: client, allowsNetworkErrors: true })
+      const acknowledged: number[] = []
       await page.goto(path)
       page.on('response', async response => {
         if (response.request().method() !== 'POST' || !response.ok()) return
         // An undo tells its own number beside that of what it takes back.
         const { version, change = version } = await response.json()
-        if (change !== undefined) told.push(change)
+        if (change !== undefined) acknowledged.push(change)
       })
-      return { page, told }
+      return { page, acknowledged }
     }
     const openBoth = async () => {
       const [ana, rui] = [await signedIn(t, proxy), await signedIn(t, proxy)]
       await ana.addItem({ tipo: 'Leite' })
-      const base = await join(ana, rui)
+      const base = await joinList(ana, rui)
       const list = Number(/\d+/.exec(base)?.[0])
       const [row] = await query(`select version from lists where id = ${list}`)
-      return { list, before: Number(row?.version), both: [await open(ana, '/carrinho/'), await open(rui, `${base}/`)] }
+      return {
+        list,
+        before: Number(row?.version),
+        browsers: [await open(ana, '/carrinho/'), await open(rui, `${base}/`)]
+      }
     }
-    const act = async ({ list, before, both }: Awaited<ReturnType<typeof openBoth>>, seed: number) => {
-      await Promise.all(both.map(({ page }, n) => page.evaluate(actAtRandom(n === 0 ? 'Ana' : 'Rui', 2 * seed + n))))
+    const act = async ({ list, before, browsers }: Awaited<ReturnType<typeof openBoth>>, seed: number) => {
+      await Promise.all(
+        browsers.map(({ page }, n) => page.evaluate(randomActionsScript(n === 0 ? 'Ana' : 'Rui', 2 * seed + n)))
+      )
       // One after the other, as fast as the servers that are left.
-      for (const { page } of both) await seeNothingWaits(page, withinMs.start * 2)
+      for (const { page } of browsers) await expectOutboxDrained(page, TIMEOUTS.start * 2)
       await eventually(async () => {
-        for (const { page } of both) assert.equal(await page.locator('#quick textarea').inputValue(), '')
-        const [one = [], other] = await Promise.all(both.map(({ page }) => rowsOn(page)))
-        assert.deepEqual(one, other)
+        for (const { page } of browsers) assert.equal(await page.locator('#quick textarea').inputValue(), '')
+        const [firstRows = [], secondRows] = await Promise.all(browsers.map(({ page }) => readRows(page)))
+        assert.deepEqual(firstRows, secondRows)
         const owner = `select owner_id from lists where id = ${list}`
         const items = await query(`select 1 from compras where list_id = 0 and id_cliente = (${owner})`)
-        assert.equal(one.length, items.length)
+        assert.equal(firstRows.length, items.length)
       })
       const changes = await query(`select version, detail from changes where list_id = ${list} and version > ${before}`)
       await eventually(() => {
         // An answer may come as the page gives it up, and is then asked for again.
-        const told = both.flatMap(each => [...new Set(each.told)])
+        const acknowledged = browsers.flatMap(browserState => [...new Set(browserState.acknowledged)])
         // Of what the other had just deleted a page is told that, and no change.
-        const made = changes.filter(({ version, detail }) => detail !== null || told.includes(Number(version)))
+        const expectedChanges = changes.filter(
+          ({ version, detail }) => detail !== null || acknowledged.includes(Number(version))
+        )
         assert.deepEqual(
-          told.sort((a, b) => a - b),
-          made.map(({ version }) => Number(version)).sort((a, b) => a - b),
+          acknowledged.sort((a, b) => a - b),
+          expectedChanges.map(({ version }) => Number(version)).sort((a, b) => a - b),
           'each change was told to who made it, to nobody else, and each that was told is there'
         )
       })
-      for (const { page } of both) await page.context().close()
+      for (const { page } of browsers) await page.context().close()
       return changes.length
     }
 
     let changes = 0
-    for (let first = 0; first < RUNS; first += AT_ONCE) {
+    for (let first = 0; first < RUNS; first += PARALLEL_RUNS) {
       const runs: Awaited<ReturnType<typeof openBoth>>[] = []
-      while (runs.length < AT_ONCE) runs.push(await openBoth())
-      const counts = await whileTheyDie(t, servers, env, () =>
-        Promise.all(runs.map((each, n) => act(each, first + n + 1)))
+      while (runs.length < PARALLEL_RUNS) runs.push(await openBoth())
+      const counts = await withRollingKills(t, servers, env, () =>
+        Promise.all(runs.map((run, n) => act(run, first + n + 1)))
       )
       changes += counts.reduce((sum, count) => sum + count, 0)
     }

@@ -2,50 +2,50 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Page } from 'playwright-core'
 import { eventually, signedIn } from '../helper.ts'
-import { browserSite, openPage, suiteOptions } from './browser.ts'
+import { BROWSER_SUITE_OPTIONS, openPage, sharedBrowserSite } from './browser.ts'
 
 /** All that somebody can write in, but passwords, which no browser brings back. */
-const written =
+const EDITABLE_FIELDS =
   'main textarea:not([readonly]), main input:is([type="text"], [type="email"], [type="search"]):not([readonly], [hidden])'
 
-const valuesOf = (page: Page): Promise<string[]> =>
-  page.locator(written).evaluateAll(fields => fields.map(field => `${field.id} ${field.value}`))
+const readValues = (page: Page): Promise<string[]> =>
+  page.locator(EDITABLE_FIELDS).evaluateAll(fields => fields.map(field => `${field.id} ${field.value}`))
 
 /** Another text into each. */
-async function write(page: Page): Promise<string[]> {
-  await page.locator('details').evaluateAll(all => {
-    for (const one of all) one.open = true
+async function fillAllFields(page: Page): Promise<string[]> {
+  await page.locator('details').evaluateAll(elements => {
+    for (const details of elements) details.open = true
   })
-  await page.locator(written).evaluateAll(fields => {
+  await page.locator(EDITABLE_FIELDS).evaluateAll(fields => {
     for (const [n, field] of fields.entries()) field.value = `${n + 2}`
   })
-  return valuesOf(page)
+  return readValues(page)
 }
 
-async function seeAgain(page: Page, path: string): Promise<void> {
+async function expectRestoredAfterBack(page: Page, path: string): Promise<void> {
   await page.goto(path)
-  const typed = await write(page)
-  assert.ok(typed.length > 0, path)
+  const values = await fillAllFields(page)
+  assert.ok(values.length > 0, path)
   await page.goto('/health/live')
   await page.goBack()
-  await eventually(async () => assert.deepEqual(await valuesOf(page), typed, path))
+  await eventually(async () => assert.deepEqual(await readValues(page), values, path))
 }
 
-describe('what was typed and not sent', suiteOptions, () => {
-  const site = browserSite()
+describe('what was typed and not sent', BROWSER_SUITE_OPTIONS, () => {
+  const site = sharedBrowserSite()
 
   for (const javaScriptEnabled of [true, false]) {
     test(`is there again after Back, on every page, ${javaScriptEnabled ? 'with' : 'without'} scripts`, async t => {
       const client = await signedIn(t, site.server)
-      const visitor = await openPage(t, site, { javaScriptEnabled })
-      for (const path of ['/login', '/signup']) await seeAgain(visitor, path)
+      const anonymousPage = await openPage(t, site, { javaScriptEnabled })
+      for (const path of ['/login', '/signup']) await expectRestoredAfterBack(anonymousPage, path)
       const page = await openPage(t, site, { javaScriptEnabled, as: client })
-      await seeAgain(page, '/carrinho/')
+      await expectRestoredAfterBack(page, '/carrinho/')
       await client.addItem({ tipo: 'Leite' })
       const [{ id } = { id: 0 }] = await client.items()
-      const rest = ['novo', 'opcoes', `artigo/${id}`].map(one => `/carrinho/${one}`)
+      const rest = ['novo', 'opcoes', `artigo/${id}`].map(subpath => `/carrinho/${subpath}`)
       for (const path of ['/carrinho/', ...rest, '/listas/', '/procurar', '/carrinho/habituais?q=leite', '/conta'])
-        await seeAgain(page, path)
+        await expectRestoredAfterBack(page, path)
     })
   }
 

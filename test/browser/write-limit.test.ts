@@ -1,13 +1,20 @@
 import assert from 'node:assert/strict'
 import { after, before, describe, type TestContext, test } from 'node:test'
 import type { Browser, Page } from 'playwright-core'
-import { serveHere } from '../helper/in-process.ts'
-import { eventually, photo, signedIn, suiteScope, withinMs } from '../helper.ts'
-import { launchChromium, openPage, say, seeNothingWaits, seeSaved, suiteOptions } from './browser.ts'
-import { accountOf, seeWaiting, storeEntries } from './outbox.ts'
+import { startInProcessSite } from '../helper/in-process.ts'
+import { createPhoto, eventually, signedIn, suiteScope, TIMEOUTS } from '../helper.ts'
+import {
+  BROWSER_SUITE_OPTIONS,
+  expectOutboxDrained,
+  expectSavedItems,
+  launchChromium,
+  openPage,
+  translate
+} from './browser.ts'
+import { expectPendingCount, getPageAccountId, writeOutboxEntries } from './outbox.ts'
 
 // One test at a time: the server runs in this process, on the fake clock.
-describe('the write limit in a browser', { ...suiteOptions, concurrency: 1 }, () => {
+describe('the write limit in a browser', { ...BROWSER_SUITE_OPTIONS, concurrency: 1 }, () => {
   // The servers outlive the pages, whose requests would otherwise fail while a test ends.
   const scope = suiteScope()
   let browser: Browser
@@ -17,18 +24,18 @@ describe('the write limit in a browser', { ...suiteOptions, concurrency: 1 }, ()
   after(() => browser?.close())
 
   const startSite = async (t: TestContext, limit: number) => {
-    const server = await serveHere(scope, () => {}, { WRITE_LIMIT: String(limit) })
+    const server = await startInProcessSite(scope, () => {}, { WRITE_LIMIT: String(limit) })
     t.mock.timers.enable({ apis: ['Date'], now: Date.now() })
     return { browser, server }
   }
   const waitForRejection = (page: Page) =>
-    page.waitForResponse(response => response.status() === 429, { timeout: 10 * withinMs.answer })
+    page.waitForResponse(response => response.status() === 429, { timeout: 10 * TIMEOUTS.response })
 
   test('a full outbox waits at the limit, and then saves each of its 1,000 changes once and in order', async t => {
     const site = await startSite(t, 600)
     const page = await openPage(t, site, { as: await signedIn(t, site.server) })
     await page.goto('/carrinho/')
-    const account = await accountOf(page)
+    const account = await getPageAccountId(page)
     const names = Array.from({ length: 1000 }, (_, n) => `Artigo ${n}`)
     const entries = names.map((name, n) => ({
       account,
@@ -40,15 +47,15 @@ describe('the write limit in a browser', { ...suiteOptions, concurrency: 1 }, ()
       at: Date.now(),
       hasWaited: true
     }))
-    await storeEntries(page, entries)
+    await writeOutboxEntries(page, entries)
     await Promise.all([waitForRejection(page), page.reload()])
     // More rejections than make an entry count as stuck.
     for (let retry = 0; retry < 3; retry++) await waitForRejection(page)
-    await seeWaiting(page, 400)
+    await expectPendingCount(page, 400)
     assert.equal(await page.locator('#questions p').count(), 0, 'the user has nothing to decide')
 
     t.mock.timers.tick(60_000)
-    await seeNothingWaits(page, 10 * withinMs.answer)
+    await expectOutboxDrained(page, 10 * TIMEOUTS.response)
     const rows = await site.server.database.query('select tipo, quantidade from compras order by id_compras')
     assert.deepEqual(
       rows.map(({ tipo, quantidade }) => `${quantidade} ${tipo}`),
@@ -64,10 +71,10 @@ describe('the write limit in a browser', { ...suiteOptions, concurrency: 1 }, ()
     await page.goto('/carrinho/')
     await page.locator('[name="entry"]').fill('2 limões\n3 peras')
     await page.locator('#quick .send').click()
-    await page.getByRole('heading', { name: say('tooManyWrites.title') }).waitFor()
+    await page.getByRole('heading', { name: translate('tooManyWrites.title') }).waitFor()
     t.mock.timers.tick(60_000)
-    await page.getByRole('button', { name: say('resend.submit') }).click()
-    await seeSaved(client, ['5 Sal', '2 limões', '3 peras'])
+    await page.getByRole('button', { name: translate('resend.submit') }).click()
+    await expectSavedItems(client, ['5 Sal', '2 limões', '3 peras'])
   })
 
   test('a rejected picture waits in the outbox', async t => {
@@ -76,12 +83,12 @@ describe('the write limit in a browser', { ...suiteOptions, concurrency: 1 }, ()
     await client.addItem()
     const page = await openPage(t, site, { as: client })
     await page.goto(`/carrinho/artigo/${(await client.items())[0]?.id}/fotografias`)
-    const file = { name: 'foto.jpg', mimeType: 'image/jpeg', buffer: await photo() }
+    const file = { name: 'foto.jpg', mimeType: 'image/jpeg', buffer: await createPhoto() }
     await page.locator('input[type="file"]').setInputFiles(file)
     await page.locator('picture-form .send').click()
-    await page.getByText(say('picture.js.kept')).waitFor()
+    await page.getByText(translate('picture.js.kept')).waitFor()
     t.mock.timers.tick(60_000)
-    await seeNothingWaits(page)
+    await expectOutboxDrained(page)
     await page.reload()
     assert.equal(await page.locator('.photos li').count(), 1)
   })

@@ -3,17 +3,17 @@ import { createHmac, pbkdf2Sync, scryptSync } from 'node:crypto'
 import { test } from 'node:test'
 import {
   Client,
-  cli,
+  createTestDatabase,
   forEachEngine,
-  freshDatabase,
   migrate,
+  runCli,
   startServer,
   type TestDatabase,
   visibleText
 } from '../helper.ts'
 
 /** As printed in the lab guide, 2.1.3. */
-const guideTables = [
+const legacyTables = [
   `create table clientes(
     id_cliente int auto_increment,
     nome varchar(255) not null,
@@ -47,7 +47,7 @@ function werkzeugScrypt(password: string, salt: string): string {
 const werkzeugSha256 = (password: string, salt: string) =>
   `sha256$${salt}$${createHmac('sha256', salt).update(password).digest('hex')}`
 
-const people = {
+const users = {
   pbkdf2: { name: 'João Conceição', email: 'joao@example.org', password: 'pão com manteiga' },
   scrypt: { name: 'Inês', email: 'Ines.Magalhaes@Example.org', password: 'segredo da inês 1' },
   plain: { name: 'Rui', email: 'rui@example.org', password: 'passwordsegura' },
@@ -57,14 +57,14 @@ const people = {
   sha256: { name: 'Ana', email: 'ana@example.org', password: 'como no tutorial' }
 }
 
-const rows: [string, string, string][] = [
-  [people.pbkdf2.name, people.pbkdf2.email, werkzeugPbkdf2(people.pbkdf2.password, 'aB3dEf9h')],
-  [people.scrypt.name, people.scrypt.email, werkzeugScrypt(people.scrypt.password, 'Zz0Yy1Xx2Ww3Vv4U')],
-  [people.plain.name, people.plain.email, people.plain.password],
-  [people.first.name, people.first.email, werkzeugPbkdf2(people.first.password, '12345678')],
-  [people.second.name, people.second.email, werkzeugPbkdf2(people.second.password, '87654321')],
-  [people.alsoPlain.name, people.alsoPlain.email, people.alsoPlain.password],
-  [people.sha256.name, people.sha256.email, werkzeugSha256(people.sha256.password, 'Xx2Ww3Vv')]
+const customerRows: [string, string, string][] = [
+  [users.pbkdf2.name, users.pbkdf2.email, werkzeugPbkdf2(users.pbkdf2.password, 'aB3dEf9h')],
+  [users.scrypt.name, users.scrypt.email, werkzeugScrypt(users.scrypt.password, 'Zz0Yy1Xx2Ww3Vv4U')],
+  [users.plain.name, users.plain.email, users.plain.password],
+  [users.first.name, users.first.email, werkzeugPbkdf2(users.first.password, '12345678')],
+  [users.second.name, users.second.email, werkzeugPbkdf2(users.second.password, '87654321')],
+  [users.alsoPlain.name, users.alsoPlain.email, users.alsoPlain.password],
+  [users.sha256.name, users.sha256.email, werkzeugSha256(users.sha256.password, 'Xx2Ww3Vv')]
 ]
 
 const purchases: [number | null, string, number, string][] = [
@@ -78,18 +78,22 @@ const purchases: [number | null, string, number, string][] = [
   [null, 'Também de ninguém', 2, 'Algures']
 ]
 
-async function guideDatabase(t: Parameters<typeof freshDatabase>[0], engine: 'mariadb'): Promise<TestDatabase> {
-  const database = await freshDatabase(t, engine, { migrate: false, create: 'character set latin1' })
-  for (const statement of guideTables) await database.query(statement)
-  for (const row of rows) await database.query('insert into clientes(nome, email, password) values (?, ?, ?)', row)
+async function createLegacyDatabase(
+  t: Parameters<typeof createTestDatabase>[0],
+  engine: 'mariadb'
+): Promise<TestDatabase> {
+  const database = await createTestDatabase(t, engine, { migrate: false, create: 'character set latin1' })
+  for (const statement of legacyTables) await database.query(statement)
+  for (const row of customerRows)
+    await database.query('insert into clientes(nome, email, password) values (?, ?, ?)', row)
   for (const row of purchases) {
     await database.query('insert into compras(id_cliente, tipo, quantidade, local) values (?, ?, ?, ?)', row)
   }
   return database
 }
 
-const allCustomers = 'select id_cliente, nome, email, password from clientes order by id_cliente'
-const allPurchases = 'select id_compras, id_cliente, tipo, quantidade, local from compras order by id_compras'
+const SELECT_CUSTOMERS = 'select id_cliente, nome, email, password from clientes order by id_cliente'
+const SELECT_PURCHASES = 'select id_compras, id_cliente, tipo, quantidade, local from compras order by id_compras'
 
 forEachEngine(
   "the lab guide's own database",
@@ -97,57 +101,54 @@ forEachEngine(
     if (engine !== 'mariadb') return
 
     test('is adopted with no row lost or changed, once or twice', async t => {
-      const database = await guideDatabase(t, engine)
-      const [customers, items] = [await database.query(allCustomers), await database.query(allPurchases)]
-      assert.equal(customers.length, rows.length)
+      const database = await createLegacyDatabase(t, engine)
+      const [customers, items] = [await database.query(SELECT_CUSTOMERS), await database.query(SELECT_PURCHASES)]
+      assert.equal(customers.length, customerRows.length)
       assert.equal(items[1]?.tipo, 'Maçãs')
-      for (let time = 1; time <= 2; time++) {
+      for (let run = 1; run <= 2; run++) {
         await migrate(database.env)
-        assert.deepEqual(await database.query(allCustomers), customers)
-        assert.deepEqual(await database.query(allPurchases), items)
+        assert.deepEqual(await database.query(SELECT_CUSTOMERS), customers)
+        assert.deepEqual(await database.query(SELECT_PURCHASES), items)
       }
     })
 
     test('lets people in with the hashes of Flask, and replaces these by argon2id', async t => {
-      const database = await guideDatabase(t, engine)
+      const database = await createLegacyDatabase(t, engine)
       await migrate(database.env)
       const server = await startServer(t, database.env)
-      for (const [person, id] of [
-        [people.pbkdf2, 1],
-        [people.scrypt, 2],
-        [people.first, 4],
-        [people.sha256, 7]
+      for (const [user, id] of [
+        [users.pbkdf2, 1],
+        [users.scrypt, 2],
+        [users.first, 4],
+        [users.sha256, 7]
       ] as const) {
-        const stored = async () =>
+        const readPasswordHash = async () =>
           String((await database.query(`select password from clientes where id_cliente = ${id}`))[0]?.password)
-        const before = await stored()
-        assert.notEqual(
-          (await new Client(t, server).tryLogin({ ...person, password: `${person.password}x` })).status,
-          303
-        )
-        assert.equal(await stored(), before, 'a wrong password replaces nothing')
+        const before = await readPasswordHash()
+        assert.notEqual((await new Client(t, server).tryLogin({ ...user, password: `${user.password}x` })).status, 303)
+        assert.equal(await readPasswordHash(), before, 'a wrong password replaces nothing')
         const client = new Client(t, server)
-        await client.login(person)
-        assert.match(await stored(), /^\$argon2id\$/)
+        await client.login(user)
+        assert.match(await readPasswordHash(), /^\$argon2id\$/)
         const names = (await client.items()).map(item => item.tipo).sort()
-        const own = purchases.filter(([owner]) => owner === id).map(([, tipo]) => tipo)
-        assert.deepEqual(names, own.sort())
-        await new Client(t, server).login(person)
-        await new Client(t, server).login({ ...person, email: person.email.toLowerCase() })
+        const expectedNames = purchases.filter(([owner]) => owner === id).map(([, tipo]) => tipo)
+        assert.deepEqual(names, expectedNames.sort())
+        await new Client(t, server).login(user)
+        await new Client(t, server).login({ ...user, email: user.email.toLowerCase() })
       }
     })
 
     test('keeps and shows what was in it, and takes text that latin1 could not hold', async t => {
-      const database = await guideDatabase(t, engine)
+      const database = await createLegacyDatabase(t, engine)
       await migrate(database.env)
       const server = await startServer(t, database.env)
       const client = new Client(t, server)
-      await client.login(people.pbkdf2)
+      await client.login(users.pbkdf2)
       assert.equal((await client.addItem({ tipo: '🍊 Ελιές 日本', local: 'Łódź' })).status, 303)
       const page = visibleText((await client.get('/carrinho/')).text)
       for (const text of ['Laranjas', 'Peras', '🍊 Ελιές 日本', 'Łódź']) assert.ok(page.includes(text), text)
       const first = new Client(t, server)
-      await first.login(people.first)
+      await first.login(users.first)
       assert.deepEqual(
         (await first.items()).map(item => [item.tipo, item.quantidade]),
         [['x'.repeat(255), 2_147_483_647]]
@@ -156,42 +157,46 @@ forEachEngine(
     })
 
     test('a plaintext password is never accepted; `carrinho user passwd` is the way out', async t => {
-      const database = await guideDatabase(t, engine)
+      const database = await createLegacyDatabase(t, engine)
       await migrate(database.env)
-      const before = await cli(['status'], database.env)
+      const before = await runCli(['status'], database.env)
       assert.equal(before.code, 0, before.stderr)
       assert.match(before.stdout, /plain.*\b2\b|\b2\b.*plain/i, 'status counts them')
       const server = await startServer(t, database.env)
-      assert.notEqual((await new Client(t, server).tryLogin(people.plain)).status, 303)
-      const fresh = 'uma palavra-passe nova'
-      const changed = await cli(['user', 'passwd', people.plain.email, '--password-stdin'], database.env, `${fresh}\n`)
+      assert.notEqual((await new Client(t, server).tryLogin(users.plain)).status, 303)
+      const newPassword = 'uma palavra-passe nova'
+      const changed = await runCli(
+        ['user', 'passwd', users.plain.email, '--password-stdin'],
+        database.env,
+        `${newPassword}\n`
+      )
       assert.equal(changed.code, 0, changed.stderr)
       const client = new Client(t, server)
-      await client.login({ ...people.plain, password: fresh })
+      await client.login({ ...users.plain, password: newPassword })
       assert.deepEqual(
         (await client.items()).map(item => item.tipo),
         ['<b>Negrito</b>']
       )
-      assert.notEqual((await new Client(t, server).tryLogin(people.plain)).status, 303)
-      const after = await cli(['status'], database.env)
+      assert.notEqual((await new Client(t, server).tryLogin(users.plain)).status, 303)
+      const after = await runCli(['status'], database.env)
       assert.match(after.stdout, /plain.*\b1\b|\b1\b.*plain/i)
     })
 
     test('of two accounts with one e-mail the first is the one that signs in, as in Flask', async t => {
-      const database = await guideDatabase(t, engine)
+      const database = await createLegacyDatabase(t, engine)
       await migrate(database.env)
       const server = await startServer(t, database.env)
       const client = new Client(t, server)
-      await client.login(people.first)
-      assert.ok(visibleText((await client.get('/conta')).text).includes(people.first.name))
-      assert.notEqual((await new Client(t, server).tryLogin(people.second)).status, 303)
+      await client.login(users.first)
+      assert.ok(visibleText((await client.get('/conta')).text).includes(users.first.name))
+      assert.notEqual((await new Client(t, server).tryLogin(users.second)).status, 303)
       const visitor = new Client(t, server)
       await visitor.get('/signup')
-      assert.equal((await visitor.post('/signup', { ...people.second })).status, 400, 'the e-mail is taken')
+      assert.equal((await visitor.post('/signup', { ...users.second })).status, 400, 'the e-mail is taken')
     })
 
     test("an account that Flask's own INSERT adds later is adopted by the next migrate", async t => {
-      const database = await guideDatabase(t, engine)
+      const database = await createLegacyDatabase(t, engine)
       await migrate(database.env)
       const password = 'chegou depois'
       const hash = werkzeugPbkdf2(password, 'depois99')

@@ -3,17 +3,17 @@ import { randomUUID } from 'node:crypto'
 import { type TestContext, test } from 'node:test'
 import { MAX_ID } from '../../src/lists/ids.ts'
 import {
+  ApiClient,
+  backUpAndRestore,
   type Client,
-  cli,
+  createApiToken,
+  createTestDatabase,
   forEachEngine,
-  freshDatabase,
-  Program,
-  restoredBackup,
+  runCli,
   signedIn,
   skipWithoutBackup,
   startServer,
-  type TestDatabase,
-  tokenFor
+  type TestDatabase
 } from '../helper.ts'
 
 interface Changes {
@@ -22,15 +22,15 @@ interface Changes {
   items: { name: string }[]
 }
 
-async function advance(database: TestDatabase): Promise<string> {
-  const { code, stdout, stderr } = await cli(['migrate', '--after-restore'], database.env)
+async function migrateAfterRestore(database: TestDatabase): Promise<string> {
+  const { code, stdout, stderr } = await runCli(['migrate', '--after-restore'], database.env)
   assert.equal(code, 0, stderr)
   assert.match(stdout, /^advanced ids and versions by \d{7}$/m)
   return stderr
 }
 
 /** Posts as the browser's outbox does. */
-async function send(client: Client, path: string, fields: Record<string, string> = {}) {
+async function postLikeOutbox(client: Client, path: string, fields: Record<string, string> = {}) {
   await client.get('/carrinho/')
   const reply = await client.post(path, { operation: randomUUID(), ...fields }, { accept: 'application/json' })
   return { code: reply.status, ...(reply.json() as { id: number; version: number; ids: number[]; missing: number[] }) }
@@ -40,17 +40,17 @@ forEachEngine('migrate --after-restore', engine => {
   const options = { skip: skipWithoutBackup(engine) ?? false }
 
   async function start(t: TestContext) {
-    const database = await freshDatabase(t, engine)
+    const database = await createTestDatabase(t, engine)
     const server = await startServer(t, database.env)
     return { database, server, ana: await signedIn(t, server) }
   }
 
   /** Creates an account, a list and two items, and returns their ids and the version of Ana's first list. */
-  async function issue(t: TestContext, server: { url: string }, ana: Client, entry: string) {
+  async function issueIds(t: TestContext, server: { url: string }, ana: Client, entry: string) {
     ana.moveTo(server)
     const [, account] = /data-user="(\d+)"/.exec((await signedIn(t, server)).page) ?? []
-    const list = await send(ana, '/listas/', { name: entry.slice(0, 2) })
-    const { ids, version } = await send(ana, '/carrinho/', { entry })
+    const list = await postLikeOutbox(ana, '/listas/', { name: entry.slice(0, 2) })
+    const { ids, version } = await postLikeOutbox(ana, '/carrinho/', { entry })
     return { account: Number(account), list: list.id, item: Math.min(...ids), lastItem: Math.max(...ids), version }
   }
 
@@ -60,19 +60,21 @@ forEachEngine('migrate --after-restore', engine => {
     async t => {
       const { database, server, ana } = await start(t)
       await ana.addItem({ tipo: 'Sal' })
-      const copies = [await restoredBackup(t, database), await restoredBackup(t, database)] as const
-      let before = await issue(t, server, ana, 'Aa\nAb')
+      const copies = [await backUpAndRestore(t, database), await backUpAndRestore(t, database)] as const
+      let before = await issueIds(t, server, ana, 'Aa\nAb')
       const lost = before
 
       for (const [round, copy] of [copies[0], copies[1], copies[1]].entries()) {
-        await advance(copy)
+        await migrateAfterRestore(copy)
         const restarted = await startServer(t, copy.env)
-        const after = await issue(t, restarted, ana, `B${'abc'[round]}\nC${'abc'[round]}`)
+        const after = await issueIds(t, restarted, ana, `B${'abc'[round]}\nC${'abc'[round]}`)
         assert.ok(after.item > before.lastItem, `round ${round}: ${JSON.stringify({ before, after })}`)
         for (const name of ['account', 'list', 'version'] as const) assert.ok(after[name] > before[name], name)
-        assert.deepEqual((await send(ana, '/carrinho/marcar', { done: String(lost.item) })).missing, [lost.item])
-        assert.equal((await send(ana, '/carrinho/anular', { version: String(lost.version) })).code, 404)
-        assert.equal((await send(ana, `/listas/${lost.list}/`, { entry: 'Pão' })).code, 404)
+        assert.deepEqual((await postLikeOutbox(ana, '/carrinho/marcar', { done: String(lost.item) })).missing, [
+          lost.item
+        ])
+        assert.equal((await postLikeOutbox(ana, '/carrinho/anular', { version: String(lost.version) })).code, 404)
+        assert.equal((await postLikeOutbox(ana, `/listas/${lost.list}/`, { entry: 'Pão' })).code, 404)
         await restarted.stop()
         before = after
       }
@@ -83,22 +85,23 @@ forEachEngine('migrate --after-restore', engine => {
     test(`an API client gets the whole of a first list that ${state}, never "unchanged"`, options, async t => {
       const { database, server, ana } = await start(t)
       if (state === 'had changes') await ana.addItem({ tipo: 'Sal' })
-      const token = await tokenFor({ database }, ana.account.email)
-      const restored = await restoredBackup(t, database)
+      const token = await createApiToken({ database }, ana.account.email)
+      const restored = await backUpAndRestore(t, database)
       await ana.addItem({ tipo: 'Lost' })
-      const seen = await new Program(server, token).get('/lists/first/items')
-      const { version } = (await new Program(server, token).get('/lists/first/changes?since=0')).json() as Changes
+      const beforeRestore = await new ApiClient(server, token).get('/lists/first/items')
+      const { version } = (await new ApiClient(server, token).get('/lists/first/changes?since=0')).json() as Changes
 
-      await advance(restored)
+      await migrateAfterRestore(restored)
       const restarted = await startServer(t, restored.env)
       ana.moveTo(restarted)
       await ana.addItem({ tipo: 'New' })
-      const program = new Program(restarted, token)
-      const changes = (await program.get(`/lists/first/changes?since=${version}`)).json() as Changes
+      const apiClient = new ApiClient(restarted, token)
+      const changes = (await apiClient.get(`/lists/first/changes?since=${version}`)).json() as Changes
       assert.equal(changes.full, true)
       assert.deepEqual(changes.items.map(({ name }) => name).sort(), state === 'had changes' ? ['New', 'Sal'] : ['New'])
       assert.equal(
-        (await program.get('/lists/first/items', { headers: { 'if-none-match': seen.headers.etag } })).status,
+        (await apiClient.get('/lists/first/items', { headers: { 'if-none-match': beforeRestore.headers.etag } }))
+          .status,
         200
       )
     })
@@ -106,19 +109,19 @@ forEachEngine('migrate --after-restore', engine => {
 
   test('history, undo and deleted lists work across the gap in versions', options, async t => {
     const { database, ana } = await start(t)
-    const { ids } = await send(ana, '/carrinho/', { entry: 'Sal\nPão' })
-    const last = await send(ana, '/carrinho/marcar', { done: String(ids[0]) })
-    const deleted = await send(ana, '/listas/', { name: 'Festa' })
-    await send(ana, `/listas/${deleted.id}/apagar-lista`)
-    await advance(database)
+    const { ids } = await postLikeOutbox(ana, '/carrinho/', { entry: 'Sal\nPão' })
+    const last = await postLikeOutbox(ana, '/carrinho/marcar', { done: String(ids[0]) })
+    const deleted = await postLikeOutbox(ana, '/listas/', { name: 'Festa' })
+    await postLikeOutbox(ana, `/listas/${deleted.id}/apagar-lista`)
+    await migrateAfterRestore(database)
 
     assert.doesNotMatch((await ana.get(`/carrinho/historico/${last.version}`)).text, /\/repor"/)
-    await send(ana, '/carrinho/marcar', { done: String(ids[1]) })
+    await postLikeOutbox(ana, '/carrinho/marcar', { done: String(ids[1]) })
     const undoButtons = (await ana.get('/carrinho/historico')).text.match(/\/historico\/\d+\/anular"/g)
     assert.equal(undoButtons?.length, 3, 'the ticks on both sides are separate lines')
     assert.equal((await ana.get(`/carrinho/historico/${last.version}`)).status, 200)
-    assert.equal((await send(ana, `/carrinho/historico/${last.version}/repor`)).code, 200)
-    assert.equal((await send(ana, `/listas/${deleted.id}/recuperar`)).code, 200)
+    assert.equal((await postLikeOutbox(ana, `/carrinho/historico/${last.version}/repor`)).code, 200)
+    assert.equal((await postLikeOutbox(ana, `/listas/${deleted.id}/recuperar`)).code, 200)
     const items = (await ana.items()) as unknown as { tipo: string; done: boolean }[]
     assert.deepEqual(items.map(({ tipo, done }) => [tipo, done]).sort(), [
       ['Pão', false],
@@ -133,8 +136,8 @@ forEachEngine('migrate --after-restore', engine => {
       `insert into compras (id_compras, id_cliente, tipo, quantidade, local) select ${high}, id_cliente, 'Sal', 1, '' from clientes`
     )
     for (let round = 0; round < 2; round++)
-      assert.match(await advance(database), /compras\.id_compras is close to its limit/)
-    const [id = 0] = (await send(ana, '/carrinho/', { entry: 'Pão' })).ids
+      assert.match(await migrateAfterRestore(database), /compras\.id_compras is close to its limit/)
+    const [id = 0] = (await postLikeOutbox(ana, '/carrinho/', { entry: 'Pão' })).ids
     assert.ok(id > high + 100_000 && id < MAX_ID - 100_000, String(id))
   })
 })

@@ -8,29 +8,29 @@ import { fileURLToPath } from 'node:url'
 import mysql from 'mysql2/promise'
 import pg from 'pg'
 import {
+  ApiClient,
   assertProblem,
   type Client,
+  createApiToken,
+  createTestDatabase,
   defer,
   type Engine,
   eventually,
   forEachEngine,
-  freshDatabase,
-  Program,
-  patiently,
   request,
   type Scope,
+  scaledTimeout,
   signedIn,
   skipWithoutHaproxy,
   startHaproxy,
   startServer,
+  startTcpProxy,
   type TcpProxy,
   type TestDatabase,
   type TestServer,
-  tcpProxy,
-  tokenFor,
-  untilByTurns,
   wait,
-  webBalancer
+  waitForRoundRobin,
+  webBalancerConfig
 } from '../helper.ts'
 
 const WEB_CFG = readFileSync(fileURLToPath(new URL('../../lab/config/haproxy/web.cfg', import.meta.url)), 'utf8')
@@ -39,11 +39,11 @@ const WEB_CFG = readFileSync(fileURLToPath(new URL('../../lab/config/haproxy/web
  * The lab's own configuration of the web balancers, before these servers. A server may be silent for as long as said, much longer
  * than in the lab: on a machine with much else to do it is, and is not dead.
  */
-const asInTheLab =
-  ([first, second]: [TestServer, TestServer], silentMs = '20000') =>
+const labBalancerConfig =
+  ([first, second]: [TestServer, TestServer], serverTimeoutMs = '20000') =>
   ({ port }: { port: number }) =>
-    WEB_CFG.replace(/^( *timeout server) .*$/m, `$1 ${silentMs}ms`)
-      .replace(/^( *timeout check) .*$/m, `$1 ${silentMs}ms`)
+    WEB_CFG.replace(/^( *timeout server) .*$/m, `$1 ${serverTimeoutMs}ms`)
+      .replace(/^( *timeout check) .*$/m, `$1 ${serverTimeoutMs}ms`)
       .replace(/^ *stats socket .*\n/m, '')
       .replace(/^listen stats\n(?: .*\n)+/m, '')
       .replace(/^ *bind \$\{VIRTUAL_IP\}:80 transparent$/m, `    bind 127.0.0.1:${port}`)
@@ -57,24 +57,24 @@ const asInTheLab =
       .replaceAll('${HOSTNAME}', 'haproxy')
 
 /** Two web servers on one database, each on a way of its own, behind the lab's balancer. */
-async function site(t: Scope, engine: Engine, silentMs?: string) {
-  const database = await freshDatabase(t, engine)
+async function startSite(t: Scope, engine: Engine, serverTimeoutMs?: string) {
+  const database = await createTestDatabase(t, engine)
   const port = Number(new URL(database.url as string).port)
-  const ways = await Promise.all([tcpProxy(t, port), tcpProxy(t, port)])
-  const servers = (await Promise.all(ways.map(way => startServer(t, database.envThrough(way.port))))) as [
+  const proxies = await Promise.all([startTcpProxy(t, port), startTcpProxy(t, port)])
+  const servers = (await Promise.all(proxies.map(proxy => startServer(t, database.envWithPort(proxy.port))))) as [
     TestServer,
     TestServer
   ]
-  const front = await startHaproxy(t, asInTheLab(servers, silentMs))
+  const balancer = await startHaproxy(t, labBalancerConfig(servers, serverTimeoutMs))
   // They know of each other: the balancer came by, and the database told of it.
   await eventually(async () => {
     for (const { url } of servers) assert.match((await request(`${url}/metrics`)).text, /^carrinho_siblings\{.*\} 1$/m)
   })
   const [first, second] = servers
-  return { database, ways: ways as [TcpProxy, TcpProxy], first, second, front }
+  return { database, proxies: proxies as [TcpProxy, TcpProxy], first, second, balancer }
 }
 
-const readiness = async ({ url }: TestServer) => {
+const getReadiness = async ({ url }: TestServer) => {
   const { status, text } = await request(`${url}/health/ready`)
   return `${status} ${text}`
 }
@@ -84,19 +84,19 @@ const readiness = async ({ url }: TestServer) => {
  * was not answered well counts as a failure, but for requests that took so long that their server told the balancer of it: those
  * can be sent elsewhere by nobody but the page, which does so.
  */
-function keepShopping(client: Client) {
+function startShopping(client: Client) {
   const failures: string[] = []
   let longestMs = 0
   let added = 1
   let isStopping = false
-  const begun = (async () => {
+  const started = (async () => {
     assert.equal((await client.addItem({ tipo: 'to tick' })).status, 303)
     return (await client.items()).map(({ id }) => id)
   })()
   const done = (async () => {
-    const ids = await begun
+    const ids = await started
     for (let n = 0; !isStopping; n++) {
-      const since = performance.now()
+      const startedAt = performance.now()
       const operation = `${n}`.padStart(16, 'k')
       const ticks = n % 2 === 0 ? { done: ids, open: [] } : { done: [], open: ids }
       const send = () =>
@@ -107,14 +107,14 @@ function keepShopping(client: Client) {
             : client.get('/carrinho/')
       let reply = await send()
       while (reply.status >= 500 && reply.interim.length > 0) reply = await send()
-      longestMs = Math.max(longestMs, performance.now() - since)
+      longestMs = Math.max(longestMs, performance.now() - startedAt)
       if (reply.status === 303) added++
       else if (reply.status !== 200) failures.push(`${reply.status} from ${reply.headers['x-served-by']}`)
       await wait(20)
     }
   })()
   return {
-    begun,
+    started,
     async stop() {
       isStopping = true
       await done
@@ -124,7 +124,7 @@ function keepShopping(client: Client) {
 }
 
 /** The first status line that comes, which some programs take for the answer. */
-async function firstStatus(port: number, lines: string[]): Promise<string> {
+async function readFirstStatusLine(port: number, lines: string[]): Promise<string> {
   const socket = net.connect(port, '127.0.0.1')
   socket.write(`${lines.join('\r\n')}\r\nconnection: close\r\n\r\n`)
   const [chunk] = (await once(socket, 'data')) as [Buffer]
@@ -147,62 +147,62 @@ async function lockItems(t: Scope, { engine, url = '' }: TestDatabase): Promise<
   }
 }
 
-const cookieOf = (client: Client) => [...client.cookies].map(([name, value]) => `${name}=${value}`).join('; ')
+const cookieHeader = (client: Client) => [...client.cookies].map(([name, value]) => `${name}=${value}`).join('; ')
 
 describe('behind the lab’s HAProxy', { skip: skipWithoutHaproxy() ?? false }, () => {
   forEachEngine(
     'a web server that alone is cut off from the database',
     engine => {
       test('says so, and whoever asks it is served by the other one, writes once', async t => {
-        const { ways, first, second, front } = await site(t, engine)
-        const people: Client[] = []
-        while (people.length < 6) people.push(await signedIn(t, front))
-        const other = await signedIn(t, first)
-        const shoppers = people.map(keepShopping)
-        await Promise.all(shoppers.map(({ begun }) => begun))
-        ways[0].freeze()
+        const { proxies, first, second, balancer } = await startSite(t, engine)
+        const clients: Client[] = []
+        while (clients.length < 6) clients.push(await signedIn(t, balancer))
+        const directClient = await signedIn(t, first)
+        const shoppers = clients.map(startShopping)
+        await Promise.all(shoppers.map(({ started }) => started))
+        proxies[0].freeze()
         await eventually(async () =>
-          assert.match(await readiness(first), new RegExp(`^503 .*no database here, ${second.name} has one`))
+          assert.match(await getReadiness(first), new RegExp(`^503 .*no database here, ${second.name} has one`))
         )
-        assert.match(await readiness(second), /^200 /)
-        const { status, headers } = await other.get('/carrinho/')
+        assert.match(await getReadiness(second), /^200 /)
+        const { status, headers } = await directClient.get('/carrinho/')
         assert.deepEqual([status, headers['x-carrinho-elsewhere']], [504, second.name])
         await wait(1_000)
-        await ways[0].restore()
-        await eventually(async () => assert.match(await readiness(first), /^200 /))
+        await proxies[0].restore()
+        await eventually(async () => assert.match(await getReadiness(first), /^200 /))
         const outcomes = await Promise.all(shoppers.map(shopper => shopper.stop()))
         assert.deepEqual(
           outcomes.flatMap(({ failures }) => failures),
           []
         )
         t.diagnostic(`the longest pause was ${Math.round(Math.max(...outcomes.map(({ longestMs }) => longestMs)))} ms`)
-        for (const [index, client] of people.entries()) {
+        for (const [index, client] of clients.entries()) {
           assert.equal((await client.items()).length, outcomes[index]?.added, 'what was acknowledged is there, once')
         }
       })
 
       test('says so also where only packets of full size are lost, on the way back or on the way there', async t => {
-        const { ways, first, second } = await site(t, engine)
+        const { proxies, first, second } = await startSite(t, engine)
         const client = await signedIn(t, first)
-        for (const lost of ['answers', 'questions'] as const) {
-          ways[0].narrow(lost)
+        for (const direction of ['responses', 'requests'] as const) {
+          proxies[0].dropLargePackets(direction)
           await eventually(async () =>
-            assert.match(await readiness(first), new RegExp(`^503 .*no database here, ${second.name} has one`))
+            assert.match(await getReadiness(first), new RegExp(`^503 .*no database here, ${second.name} has one`))
           )
           assert.equal((await client.get('/carrinho/')).headers['x-carrinho-elsewhere'], second.name)
-          await ways[0].restore()
-          await eventually(async () => assert.match(await readiness(first), /^200 /))
+          await proxies[0].restore()
+          await eventually(async () => assert.match(await getReadiness(first), /^200 /))
         }
       })
 
       test('knows the other one also after that was without a database for long', async t => {
-        const { database, ways, first, second } = await site(t, engine)
-        const beatOf = async ({ name }: TestServer) => {
+        const { database, proxies, first, second } = await startSite(t, engine)
+        const readHeartbeat = async ({ name }: TestServer) => {
           const [row] = await database.query(`select seen_at from servers where name = '${name}'`)
           return Number(row?.seen_at)
         }
-        ways[1].freeze()
-        await eventually(async () => assert.match(await readiness(second), /^503 /))
+        proxies[1].freeze()
+        await eventually(async () => assert.match(await getReadiness(second), /^503 /))
         // As if a minute had gone by, after which the first looks twice who is there.
         await database.query(`update servers set seen_at = seen_at - 60000 where name = '${second.name}'`)
         // And as if one had died where it is, whose clock was ahead.
@@ -210,44 +210,44 @@ describe('behind the lab’s HAProxy', { skip: skipWithoutHaproxy() ?? false }, 
           `insert into servers (id, name, address, release_version, seen_at)
              select 'died', 'died', address, release_version, seen_at + 120000 from servers where name = '${second.name}'`
         )
-        for (let looks = 0; looks < 2; looks++) {
-          const before = await beatOf(first)
-          await eventually(async () => assert.notEqual(await beatOf(first), before))
+        for (let beats = 0; beats < 2; beats++) {
+          const before = await readHeartbeat(first)
+          await eventually(async () => assert.notEqual(await readHeartbeat(first), before))
         }
-        await ways[1].restore()
-        ways[0].freeze()
+        await proxies[1].restore()
+        proxies[0].freeze()
         await eventually(async () =>
-          assert.match(await readiness(first), new RegExp(`^503 .*no database here, ${second.name} has one`))
+          assert.match(await getReadiness(first), new RegExp(`^503 .*no database here, ${second.name} has one`))
         )
       })
 
       test('answers in words of its own who was told that it lives: no balancer sends that elsewhere any more', async t => {
-        const { database, ways, first, second } = await site(t, engine)
+        const { database, proxies, first, second } = await startSite(t, engine)
         const client = await signedIn(t, first)
         await lockItems(t, database)
-        const asked = http.get(`${first.url}/carrinho/`, {
+        const pageRequest = http.get(`${first.url}/carrinho/`, {
           agent: false,
-          headers: { cookie: cookieOf(client), 'x-carrinho-interim': '102' }
+          headers: { cookie: cookieHeader(client), 'x-carrinho-interim': '102' }
         })
-        const answered = once(asked, 'response') as Promise<[http.IncomingMessage]>
+        const responsePromise = once(pageRequest, 'response') as Promise<[http.IncomingMessage]>
         // It waits for a database that answers, until there is none.
-        await once(asked, 'information')
-        ways[0].freeze()
-        const [answer] = await answered
-        answer.resume()
-        assert.deepEqual([answer.statusCode, answer.headers['x-carrinho-elsewhere']], [503, second.name])
+        await once(pageRequest, 'information')
+        proxies[0].freeze()
+        const [response] = await responsePromise
+        response.resume()
+        assert.deepEqual([response.statusCode, response.headers['x-carrinho-elsewhere']], [503, second.name])
       })
 
       test('sends programs to the other one, which does under its key what they sent', async t => {
-        const { database, ways, first, second, front } = await site(t, engine)
-        const { account } = await signedIn(t, front)
-        const token = await tokenFor({ database }, account.email, 'write')
-        const [direct, balanced] = [new Program(first, token), new Program(front, token)]
+        const { database, proxies, first, second, balancer } = await startSite(t, engine)
+        const { account } = await signedIn(t, balancer)
+        const token = await createApiToken({ database }, account.email, 'write')
+        const [direct, balanced] = [new ApiClient(first, token), new ApiClient(balancer, token)]
         assert.equal((await direct.get('/account')).status, 200)
-        ways[0].freeze()
-        await eventually(async () => assert.match(await readiness(first), /^503 /))
-        const add = (program: Program) =>
-          program.post('/lists/first/items', { name: 'Cerejas' }, { headers: { 'idempotency-key': 'cherries' } })
+        proxies[0].freeze()
+        await eventually(async () => assert.match(await getReadiness(first), /^503 /))
+        const add = (apiClient: ApiClient) =>
+          apiClient.post('/lists/first/items', { name: 'Cerejas' }, { headers: { 'idempotency-key': 'cherries' } })
         for (const reply of [await direct.get('/account'), await direct.get('/lists/first/items'), await add(direct)]) {
           assertProblem(reply, 504, 'database_elsewhere')
           assert.equal(reply.headers['x-carrinho-elsewhere'], second.name)
@@ -257,18 +257,18 @@ describe('behind the lab’s HAProxy', { skip: skipWithoutHaproxy() ?? false }, 
         const added = await add(balanced)
         assert.equal(added.status, 201, added.text)
         assert.deepEqual((await add(balanced)).json(), added.json())
-        await ways[0].restore()
+        await proxies[0].restore()
         // On a busy machine it may take the database for lost once more, and say so.
         await eventually(async () => assert.deepEqual((await add(direct)).json(), added.json()))
       })
 
       test('does not have a write without a key sent again: its page keeps what was typed', async t => {
-        const { ways, first, second } = await site(t, engine)
-        const alone = await startHaproxy(t, asInTheLab([first, first]))
-        const client = await signedIn(t, alone)
+        const { proxies, first, second } = await startSite(t, engine)
+        const singleServerBalancer = await startHaproxy(t, labBalancerConfig([first, first]))
+        const client = await signedIn(t, singleServerBalancer)
         await client.get('/carrinho/')
-        ways[0].freeze()
-        await eventually(async () => assert.match(await readiness(first), /^503 /))
+        proxies[0].freeze()
+        await eventually(async () => assert.match(await getReadiness(first), /^503 /))
         const reply = await client.addItem({ tipo: 'Cerejas' }, { operation: '' })
         assert.equal(reply.status, 503)
         assert.equal(reply.headers['x-carrinho-elsewhere'], second.name)
@@ -282,20 +282,20 @@ describe('behind the lab’s HAProxy', { skip: skipWithoutHaproxy() ?? false }, 
     'a web server whose packets of full size do not reach the balancer',
     engine => {
       test('gets no requests, though its small answers come through', async t => {
-        const { env } = await freshDatabase(t, engine)
+        const { env } = await createTestDatabase(t, engine)
         const [first, second] = await Promise.all([startServer(t, env), startServer(t, env)])
-        const way = await tcpProxy(t, first.port)
-        const front = await startHaproxy(t, webBalancer([{ name: 'first', port: way.port }, second]))
-        await untilByTurns(front)
-        way.narrow('answers')
+        const proxy = await startTcpProxy(t, first.port)
+        const balancer = await startHaproxy(t, webBalancerConfig([{ name: 'first', port: proxy.port }, second]))
+        await waitForRoundRobin(balancer)
+        proxy.dropLargePackets('responses')
         await eventually(async () => {
           for (let n = 0; n < 4; n++) {
-            const { headers } = await request(`${front.url}/whoami`)
+            const { headers } = await request(`${balancer.url}/whoami`)
             assert.equal(headers['x-served-by'], second.name)
           }
         })
-        await way.restore()
-        await untilByTurns(front)
+        await proxy.restore()
+        await waitForRoundRobin(balancer)
       })
     },
     ['sqlite']
@@ -305,38 +305,43 @@ describe('behind the lab’s HAProxy', { skip: skipWithoutHaproxy() ?? false }, 
     'an outage of the whole database',
     engine => {
       test('is no server’s own: both stay ready, pages wait for it, programs hear nothing but the answer', async t => {
-        const { ways, first, second, front } = await site(t, engine, patiently(1600))
-        const client = await signedIn(t, front)
-        const cookie = `cookie: ${cookieOf(client)}`
-        for (const way of ways) way.freeze()
+        const { proxies, first, second, balancer } = await startSite(t, engine, scaledTimeout(1600))
+        const client = await signedIn(t, balancer)
+        const cookie = `cookie: ${cookieHeader(client)}`
+        for (const proxy of proxies) proxy.freeze()
         const page = client.get('/carrinho/')
-        const ask = (accept: string) =>
-          firstStatus(front.port, ['GET /carrinho/ HTTP/1.1', 'host: x', `accept: ${accept}`, cookie])
-        const program = Promise.all([ask('*/*'), ask('application/json')])
-        const browser = ask('text/html')
-        const direct = firstStatus(first.port, ['GET /carrinho/ HTTP/1.1', 'host: x', cookie])
-        await Promise.all([wait(3_000), browser])
-        for (const server of [first, second]) assert.match(await readiness(server), /^200 /)
-        for (const way of ways) await way.restore()
+        const statusFor = (accept: string) =>
+          readFirstStatusLine(balancer.port, ['GET /carrinho/ HTTP/1.1', 'host: x', `accept: ${accept}`, cookie])
+        const apiStatuses = Promise.all([statusFor('*/*'), statusFor('application/json')])
+        const browserStatus = statusFor('text/html')
+        const directStatus = readFirstStatusLine(first.port, ['GET /carrinho/ HTTP/1.1', 'host: x', cookie])
+        await Promise.all([wait(3_000), browserStatus])
+        for (const server of [first, second]) assert.match(await getReadiness(server), /^200 /)
+        for (const proxy of proxies) await proxy.restore()
         assert.equal((await page).status, 200)
-        assert.deepEqual(await program, ['HTTP/1.1 200 OK', 'HTTP/1.1 200 OK'])
-        assert.equal(await direct, 'HTTP/1.1 200 OK')
-        assert.equal(await browser, 'HTTP/1.1 102 Processing', 'a browser’s is kept alive')
+        assert.deepEqual(await apiStatuses, ['HTTP/1.1 200 OK', 'HTTP/1.1 200 OK'])
+        assert.equal(await directStatus, 'HTTP/1.1 200 OK')
+        assert.equal(await browserStatus, 'HTTP/1.1 102 Processing', 'a browser’s is kept alive')
       })
 
       test('ends for one server after the other: who waits for the later one is answered by it', async t => {
-        const { database, ways, first, second } = await site(t, engine)
+        const { database, proxies, first, second } = await startSite(t, engine)
         const client = await signedIn(t, first)
-        for (const way of ways) way.freeze()
+        for (const proxy of proxies) proxy.freeze()
         const page = client.get('/carrinho/', { 'x-carrinho-interim': '102' })
         // The first knows that both have lost it once it tells who waits to go on waiting; the page above was told, too.
-        const asked = ['GET /carrinho/ HTTP/1.1', 'host: x', 'x-carrinho-interim: 102', `cookie: ${cookieOf(client)}`]
-        assert.equal(await firstStatus(first.port, asked), 'HTTP/1.1 102 Processing')
-        await ways[1].restore()
+        const requestLines = [
+          'GET /carrinho/ HTTP/1.1',
+          'host: x',
+          'x-carrinho-interim: 102',
+          `cookie: ${cookieHeader(client)}`
+        ]
+        assert.equal(await readFirstStatusLine(first.port, requestLines), 'HTTP/1.1 102 Processing')
+        await proxies[1].restore()
         await eventually(async () =>
-          assert.match(await readiness(first), new RegExp(`^503 .*no database here, ${second.name} has one`))
+          assert.match(await getReadiness(first), new RegExp(`^503 .*no database here, ${second.name} has one`))
         )
-        await ways[0].restore()
+        await proxies[0].restore()
         assert.equal((await page).status, 200)
         assert.ok((await page).interim.length > 0, database.engine)
       })

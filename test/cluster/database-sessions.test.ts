@@ -1,24 +1,24 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import mysql from 'mysql2'
-import { asMariadbAdmin, ownAccount } from '../helper/mariadb-accounts.ts'
+import { createMariadbUser, queryAsMariadbAdmin } from '../helper/mariadb-accounts.ts'
 import {
-  cli,
+  createTempFolder,
+  createTestDatabase,
   forEachEngine,
-  freshDatabase,
-  portOf,
+  getDatabasePort,
+  runCli,
   type Scope,
   signedIn,
   skipUnlessInCi,
-  startOwnServer,
+  startDedicatedDatabase,
   startServer,
-  type TestDatabase,
-  tcpProxy,
-  tempFolder
+  startTcpProxy,
+  type TestDatabase
 } from '../helper.ts'
 
 /** Each of these texts, stored and read back through another way, is the one that was typed. */
-async function assertKeepsText(t: Scope, database: TestDatabase, env: Record<string, string | undefined>) {
+async function assertTextRoundTrips(t: Scope, database: TestDatabase, env: Record<string, string | undefined>) {
   const server = await startServer(t, env)
   const client = await signedIn(t, server)
   const texts = ['🥖 baguete', 'Café', '€ 5', 'Ελιές 日本']
@@ -35,29 +35,29 @@ forEachEngine(
   'text is kept, character by character,',
   engine => {
     test('where the server ignores the character set of the handshake', async t => {
-      const database = await freshDatabase(t, engine, { migrate: false, create: 'character set latin1' })
-      const isFirst = new WeakSet<object>()
+      const database = await createTestDatabase(t, engine, { migrate: false, create: 'character set latin1' })
+      const handshakeSent = new WeakSet<object>()
       // What skip-character-set-client-handshake does: the session begins in latin1, whatever was asked for.
-      const proxy = await tcpProxy(t, portOf(database), (chunk, connection) => {
-        if (!isFirst.has(connection)) chunk[12] = 8
-        isFirst.add(connection)
+      const proxy = await startTcpProxy(t, getDatabasePort(database), (chunk, connection) => {
+        if (!handshakeSent.has(connection)) chunk[12] = 8
+        handshakeSent.add(connection)
         return undefined
       })
-      const env = database.envThrough(proxy.port)
-      assert.equal((await cli(['migrate'], env)).code, 0)
-      await assertKeepsText(t, database, env)
+      const env = database.envWithPort(proxy.port)
+      assert.equal((await runCli(['migrate'], env)).code, 0)
+      await assertTextRoundTrips(t, database, env)
     })
 
     test('where init_connect sets another for ordinary users, and other habits', async t => {
-      const database = await freshDatabase(t, engine, { migrate: false })
-      const env = await ownAccount(t, database, "identified by 'secret'")
+      const database = await createTestDatabase(t, engine, { migrate: false })
+      const env = await createMariadbUser(t, database, "identified by 'secret'")
       const [before] = await database.query('select @@global.init_connect as was')
-      t.after(() => asMariadbAdmin(`set global init_connect = ${mysql.escape(String(before?.was ?? ''))}`))
+      t.after(() => queryAsMariadbAdmin(`set global init_connect = ${mysql.escape(String(before?.was ?? ''))}`))
       await database.query(
         `set global init_connect = ${mysql.escape("set names latin1, autocommit = 0, lc_messages = 'de_DE', sql_mode = 'ANSI_QUOTES'")}`
       )
-      assert.equal((await cli(['migrate'], env)).code, 0)
-      await assertKeepsText(t, database, env)
+      assert.equal((await runCli(['migrate'], env)).code, 0)
+      await assertTextRoundTrips(t, database, env)
     })
   },
   ['mariadb']
@@ -68,9 +68,11 @@ forEachEngine(
   engine => {
     test('is not asked from it: the cache does not tell that a transaction was rolled back', async t => {
       const cache = ['--query-cache-type=ON', '--query-cache-size=16M']
-      const own = await startOwnServer(t, engine as 'mariadb', await tempFolder(t), { options: cache })
-      if (own === undefined) return t.skip(skipUnlessInCi('there is no MariaDB to start here'))
-      const database = await freshDatabase(t, engine, { server: own, name: 'lists' })
+      const ownServer = await startDedicatedDatabase(t, engine as 'mariadb', await createTempFolder(t), {
+        options: cache
+      })
+      if (ownServer === undefined) return t.skip(skipUnlessInCi('there is no MariaDB to start here'))
+      const database = await createTestDatabase(t, engine, { server: ownServer, name: 'lists' })
       const countCached = async () => {
         const [row] = await database.query("show global status like 'Qcache_inserts'")
         return Number(row?.Value)
@@ -92,19 +94,19 @@ forEachEngine(
   'a server whose prepared statements another application has used up',
   engine => {
     test('is asked without them, by who was there before and who comes meanwhile', async t => {
-      const own = await startOwnServer(t, engine as 'mariadb', await tempFolder(t))
-      if (own === undefined) return t.skip(skipUnlessInCi('there is no MariaDB to start here'))
-      const database = await freshDatabase(t, engine, { server: own, name: 'lists' })
+      const ownServer = await startDedicatedDatabase(t, engine as 'mariadb', await createTempFolder(t))
+      if (ownServer === undefined) return t.skip(skipUnlessInCi('there is no MariaDB to start here'))
+      const database = await createTestDatabase(t, engine, { server: ownServer, name: 'lists' })
       const server = await startServer(t, database.env)
       const client = await signedIn(t, server)
       assert.equal((await client.addItem({ tipo: 'Pão' })).status, 303)
       await database.query('set global max_prepared_stmt_count = 0')
 
-      const late = await startServer(t, database.env)
-      assert.equal((await cli(['status'], database.env)).code, 0)
-      for (const one of [server, late]) {
-        client.moveTo(one)
-        const texts = ["d'água", 'a\\b "c" ? %', '🥖'].map(text => `${text} ${one.name}`)
+      const lateServer = await startServer(t, database.env)
+      assert.equal((await runCli(['status'], database.env)).code, 0)
+      for (const current of [server, lateServer]) {
+        client.moveTo(current)
+        const texts = ["d'água", 'a\\b "c" ? %', '🥖'].map(text => `${text} ${current.name}`)
         for (const tipo of texts) assert.equal((await client.addItem({ tipo })).status, 303, tipo)
         assert.deepEqual((await client.items()).map(item => item.tipo).slice(0, 3), texts.reverse())
         for (const path of [

@@ -1,17 +1,17 @@
 import assert from 'node:assert/strict'
 import { readFile } from 'node:fs/promises'
 import { test } from 'node:test'
-import { oneStore } from '../helper/store-fixture.ts'
+import { createStoreFixture } from '../helper/store-fixture.ts'
 import {
   Client,
+  createTestDatabase,
   eventually,
   forEachEngine,
-  freshDatabase,
-  portOf,
+  getDatabasePort,
   signedIn,
   startServer,
-  tcpProxy,
-  withinMs
+  startTcpProxy,
+  TIMEOUTS
 } from '../helper.ts'
 
 /** A line of /proc/net/tcp: https://docs.kernel.org/networking/proc_net_tcp.html */
@@ -21,26 +21,26 @@ forEachEngine(
   'a web server that stands still in the middle of a change',
   engine => {
     test('loses its lock while it is frozen, and applies its change once when it resumes', async t => {
-      const database = await freshDatabase(t, engine)
-      let atInsert = () => {}
-      const way = await tcpProxy(t, portOf(database), chunk => {
-        if (/insert into .compras/.test(chunk.toString('latin1'))) atInsert()
+      const database = await createTestDatabase(t, engine)
+      let onInsert = () => {}
+      const proxy = await startTcpProxy(t, getDatabasePort(database), chunk => {
+        if (/insert into .compras/.test(chunk.toString('latin1'))) onInsert()
         return undefined
       })
-      const [standing, other] = await Promise.all([
-        startServer(t, database.envThrough(way.port)),
+      const [frozen, other] = await Promise.all([
+        startServer(t, database.envWithPort(proxy.port)),
         startServer(t, database.env)
       ])
-      const client = await signedIn(t, standing)
-      const elsewhere = new Client(t, other)
-      await elsewhere.login(client.account)
+      const client = await signedIn(t, frozen)
+      const otherClient = new Client(t, other)
+      await otherClient.login(client.account)
       // Not through the proxy: a connection to PostgreSQL sends a statement's text once, and it is to be seen when the server stops.
-      assert.equal((await elsewhere.addItem({ tipo: 'Leite' })).status, 303)
+      assert.equal((await otherClient.addItem({ tipo: 'Leite' })).status, 303)
 
       const stopped = new Promise<void>(resolve => {
-        atInsert = () => {
-          atInsert = () => {}
-          standing.process.kill('SIGSTOP')
+        onInsert = () => {
+          onInsert = () => {}
+          frozen.process.kill('SIGSTOP')
           resolve()
         }
       })
@@ -48,23 +48,25 @@ forEachEngine(
       const late = addSalt()
       await stopped
       // The frozen server holds the list's lock, so this succeeds only if the database ends that transaction.
-      assert.equal((await elsewhere.addItem({ tipo: 'Alho' })).status, 303)
+      assert.equal((await otherClient.addItem({ tipo: 'Alho' })).status, 303)
 
-      standing.process.kill('SIGCONT')
+      frozen.process.kill('SIGCONT')
       await late
       // Its own time may have been over by then: the page sends the form again.
       assert.equal((await addSalt()).status, 303)
-      const there = (await elsewhere.items()).map(({ tipo, quantidade }) => `${quantidade} ${tipo}`)
-      assert.deepEqual(there.sort(), ['5 Alho', '5 Leite', '5 Sal'])
+      const items = (await otherClient.items()).map(({ tipo, quantidade }) => `${quantidade} ${tipo}`)
+      assert.deepEqual(items.sort(), ['5 Alho', '5 Leite', '5 Sal'])
     })
 
     test('holds its lock for two seconds at most: that is the timeout for idle transactions', async t => {
-      const { store } = await oneStore(t, (await freshDatabase(t, engine)).env)
+      const { store } = await createStoreFixture(t, (await createTestDatabase(t, engine)).env)
       const [query, expected] =
         engine === 'mariadb'
           ? ['select @@idle_transaction_timeout', '2']
           : ["select current_setting('idle_in_transaction_session_timeout')", '2s']
-      const { rows } = await store.dialect.transaction(store.begin(withinMs.answer), run => run(query, [], true))
+      const { rows } = await store.dialect.transaction(store.createSession(TIMEOUTS.response), run =>
+        run(query, [], true)
+      )
       assert.equal(String(rows), expected)
     })
   },
@@ -75,8 +77,8 @@ forEachEngine(
   'a host that is gone in the middle of a change',
   engine => {
     test('is asked for by the database each second, which lets go of what it had locked', async t => {
-      const database = await freshDatabase(t, engine)
-      const port = portOf(database)
+      const database = await createTestDatabase(t, engine)
+      const port = getDatabasePort(database)
       const server = await startServer(t, database.env)
       assert.equal((await (await signedIn(t, server)).addItem({ tipo: 'Sal' })).status, 303)
       await eventually(async () => {
@@ -84,8 +86,8 @@ forEachEngine(
         const timers = [...(await readFile('/proc/net/tcp', 'utf8')).matchAll(TCP_CONNECTION)]
           .map(([, ...parts]) => parts.map(hex => Number.parseInt(hex, 16)))
           .filter(([local, state]) => local === port && state === 1)
-        const isAsked = ([, , timer, due]: number[]) => timer === 2 && Number(due) <= 200
-        assert.ok(timers.some(isAsked), JSON.stringify(timers))
+        const hasKeepAliveDue = ([, , timer, due]: number[]) => timer === 2 && Number(due) <= 200
+        assert.ok(timers.some(hasKeepAliveDue), JSON.stringify(timers))
       })
     })
   },

@@ -1,44 +1,47 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { mysqlVerdict } from '../../src/store/drivers/mysql-errors.ts'
-import { postgresVerdict } from '../../src/store/drivers/postgres-errors.ts'
-import { sqliteVerdict } from '../../src/store/drivers/sqlite-errors.ts'
+import { classifyMysqlError } from '../../src/store/drivers/mysql-errors.ts'
+import { classifyPostgresError } from '../../src/store/drivers/postgres-errors.ts'
+import { classifySqliteError } from '../../src/store/drivers/sqlite-errors.ts'
 import {
-  additionForm,
+  addItemForm,
   addUntilFull,
-  assertKnownFull,
   assertRecovers,
+  assertServerReportsFull,
   copyAccounts,
+  createTestDatabase,
   type Engine,
   forEachEngine,
-  freshDatabase,
-  inTurn,
+  mountSmallDisk,
   request,
+  roundRobinConfig,
   type Scope,
   type SmallDisk,
   signedIn,
   skipUnlessInCi,
   skipWithoutHaproxy,
   skipWithoutMount,
-  smallDisk,
+  startDedicatedDatabase,
   startHaproxy,
-  startOwnServer,
   startServer,
   type TestDatabase
 } from '../helper.ts'
 
-type Server = Exclude<Engine, 'sqlite'>
+type ServerEngine = Exclude<Engine, 'sqlite'>
 
 const skip = skipUnlessInCi(skipWithoutMount()) ?? false
 
 /** A database on a server with a disk of its own; undefined where there is no such server. All of them look the same to their users. */
-async function onSmallDisk(t: Scope, engine: Server): Promise<{ disk: SmallDisk; database: TestDatabase } | undefined> {
-  const disk = await smallDisk(t, 160 * 1024)
+async function createDatabaseOnSmallDisk(
+  t: Scope,
+  engine: ServerEngine
+): Promise<{ disk: SmallDisk; database: TestDatabase } | undefined> {
+  const disk = await mountSmallDisk(t, 160 * 1024)
   const options = engine === 'mariadb' ? ['--innodb-log-file-size=8M'] : []
-  const server = await startOwnServer(t, engine, disk.folder, { options, password: 'the same everywhere' })
+  const server = await startDedicatedDatabase(t, engine, disk.folder, { options, password: 'the same everywhere' })
   return server === undefined
     ? undefined
-    : { disk, database: await freshDatabase(t, engine, { server, name: 'lists' }) }
+    : { disk, database: await createTestDatabase(t, engine, { server, name: 'lists' }) }
 }
 
 forEachEngine(
@@ -47,38 +50,38 @@ forEachEngine(
     assert.ok(engine !== 'sqlite')
 
     test('is a page that keeps what was typed; nothing is lost, and it recovers by itself', { skip }, async t => {
-      const found = await onSmallDisk(t, engine)
-      if (!found) return t.skip(skipUnlessInCi(`no ${engine} to start`))
-      const { disk, database } = found
+      const setup = await createDatabaseOnSmallDisk(t, engine)
+      if (!setup) return t.skip(skipUnlessInCi(`no ${engine} to start`))
+      const { disk, database } = setup
       const server = await startServer(t, database.env)
       const client = await signedIn(t, server)
       disk.fill()
-      const refused = await addUntilFull(client, 2000)
-      await assertKnownFull(server, client, refused.added)
+      const fillResult = await addUntilFull(client, 2000)
+      await assertServerReportsFull(server, client, fillResult.added)
       disk.free()
-      await assertRecovers(server, client, refused)
+      await assertRecovers(server, client, fillResult)
     })
 
     test('is left for one with room, and nobody notices', {
       skip: skip || (skipWithoutHaproxy() ?? false)
     }, async t => {
-      const [small, large] = [await onSmallDisk(t, engine), await onSmallDisk(t, engine)]
+      const [small, large] = [await createDatabaseOnSmallDisk(t, engine), await createDatabaseOnSmallDisk(t, engine)]
       if (!small || !large) return t.skip(skipUnlessInCi(`no ${engine} to start`))
       const direct = await startServer(t, large.database.env)
       const client = await signedIn(t, direct)
       await copyAccounts(large.database, small.database)
       // Until the small one takes no item any more.
-      const filling = await startServer(t, small.database.env)
-      client.moveTo(filling)
+      const fillingServer = await startServer(t, small.database.env)
+      client.moveTo(fillingServer)
       small.disk.fill()
-      const onSmall = (await addUntilFull(client, 2000)).added.length
-      await filling.stop()
+      const itemsOnSmall = (await addUntilFull(client, 2000)).added.length
+      await fillingServer.stop()
 
-      const { port } = await startHaproxy(t, ({ port }) => inTurn(port, [small.database, large.database]))
-      const server = await startServer(t, large.database.envThrough(port))
+      const { port } = await startHaproxy(t, ({ port }) => roundRobinConfig(port, [small.database, large.database]))
+      const server = await startServer(t, large.database.envWithPort(port))
       client.moveTo(server)
       await client.get('/carrinho/')
-      const form = additionForm(client, { local: 'x'.repeat(140) })
+      const form = addItemForm(client, { local: 'x'.repeat(140) })
       const add = async (n: number) => {
         const type = `${n} `.padEnd(140, '.')
         const reply = await client.postRaw('/carrinho/', { ...form, product_type: type, operation: `elsewhere-${n}` })
@@ -89,7 +92,7 @@ forEachEngine(
       const count = async ({ database }: { database: TestDatabase }) =>
         Number((await database.query('select count(*) as n from compras'))[0]?.n)
       assert.equal(await count(large), 40)
-      assert.equal(await count(small), onSmall)
+      assert.equal(await count(small), itemsOnSmall)
       const { text } = await request(`${server.url}/metrics`)
       assert.match(
         text,
@@ -103,7 +106,7 @@ forEachEngine(
 )
 
 /** Its own words for it, from a trigger: for machines where no small disk may be mounted, and for a quota. */
-const refuseItems = {
+const diskFullTriggers = {
   mariadb: (code: string, message: string) => [
     `create trigger no_room before insert on compras for each row
        signal sqlstate 'HY000' set mysql_errno = ${code}, message_text = '${message}'`
@@ -115,7 +118,7 @@ const refuseItems = {
   ]
 }
 
-const ways = {
+const diskFullErrors = {
   mariadb: [
     ['1114', "The table ''compras'' is full"],
     ['1030', 'Got error 122 "Disk quota exceeded" from storage engine InnoDB']
@@ -131,18 +134,18 @@ forEachEngine(
   engine => {
     assert.ok(engine !== 'sqlite')
 
-    for (const [code, message] of ways[engine]) {
+    for (const [code, message] of diskFullErrors[engine]) {
       test(`is asked elsewhere for a while, then it is a page that keeps what was typed: ${message}`, async t => {
-        const database = await freshDatabase(t, engine)
+        const database = await createTestDatabase(t, engine)
         const server = await startServer(t, database.env)
         const client = await signedIn(t, server)
-        for (const statement of refuseItems[engine](code, message)) await database.query(statement)
-        const refused = await addUntilFull(client, 1)
-        await assertKnownFull(server, client, [])
+        for (const statement of diskFullTriggers[engine](code, message)) await database.query(statement)
+        const fillResult = await addUntilFull(client, 1)
+        await assertServerReportsFull(server, client, [])
         const { text } = await request(`${server.url}/metrics`)
         assert.match(text, new RegExp(`carrinho_storage_full_total\\{[^}]*cause="${code}"[^}]*\\} 2\n`))
         await database.query(engine === 'postgres' ? 'drop trigger no_room on compras' : 'drop trigger no_room')
-        await assertRecovers(server, client, refused)
+        await assertRecovers(server, client, fillResult)
       })
     }
   },
@@ -150,7 +153,7 @@ forEachEngine(
 )
 
 describe('what a database says of its storage, and of writes', () => {
-  const said = (code: number | string, message = '') =>
+  const driverError = (code: number | string, message = '') =>
     typeof code === 'number'
       ? Object.assign(new Error(message), { errno: code })
       : Object.assign(new Error(message), { code })
@@ -167,45 +170,52 @@ describe('what a database says of its storage, and of writes', () => {
       [3, `Error writing file '/tmp/MLfd=33' (Errcode: 28 "No space left on device")`],
       [1, `Can't create/write to file '/tmp/MYfd=33' (Errcode: 122 "Disk quota exceeded")`]
     ]
-    for (const [code, text] of full) assert.equal(mysqlVerdict(said(code, text)), 'full', text)
+    for (const [code, text] of full) assert.equal(classifyMysqlError(driverError(code, text)), 'full', text)
     const other: [number, string][] = [
       [1030, 'Got error 5 "Input/output error" from storage engine InnoDB'],
       [1030, 'Got error 128 from storage engine'],
       [1026, `Error writing file './lists/28' (errno: 5 "Input/output error")`],
       [1146, "Table 'lists.error 28' doesn't exist"]
     ]
-    for (const [code, text] of other) assert.equal(mysqlVerdict(said(code, text)), 'final', text)
+    for (const [code, text] of other) assert.equal(classifyMysqlError(driverError(code, text)), 'permanent', text)
   })
 
   test('is told from a node that takes no writes, and from a file that may not be written', () => {
-    for (const code of [1290, 1792, 1836, 1036, 1874]) assert.equal(mysqlVerdict(said(code)), 'readOnly', String(code))
-    assert.equal(postgresVerdict(said('25006')), 'readOnly')
-    const closed = () => false
+    for (const code of [1290, 1792, 1836, 1036, 1874])
+      assert.equal(classifyMysqlError(driverError(code)), 'readOnly', String(code))
+    assert.equal(classifyPostgresError(driverError('25006')), 'readOnly')
+    const notWritable = () => false
     for (const code of ['SQLITE_READONLY', 'SQLITE_READONLY_DBMOVED']) {
-      assert.equal(sqliteVerdict(said(code)), 'readOnly', code)
+      assert.equal(classifySqliteError(driverError(code)), 'readOnly', code)
     }
     for (const code of ['SQLITE_IOERR_WRITE', 'SQLITE_IOERR_FSYNC', 'SQLITE_CANTOPEN']) {
-      assert.equal(sqliteVerdict(said(code), closed), 'readOnly', code)
+      assert.equal(classifySqliteError(driverError(code), notWritable), 'readOnly', code)
     }
     for (const code of ['SQLITE_CORRUPT', 'SQLITE_ERROR'])
-      assert.equal(sqliteVerdict(said(code), closed), 'final', code)
-    assert.equal(sqliteVerdict(said('SQLITE_CONSTRAINT_UNIQUE'), closed), 'duplicate')
+      assert.equal(classifySqliteError(driverError(code), notWritable), 'permanent', code)
+    assert.equal(classifySqliteError(driverError('SQLITE_CONSTRAINT_UNIQUE'), notWritable), 'duplicate')
   })
 
   test('is told from other trouble, by PostgreSQL and SQLite', () => {
-    assert.equal(postgresVerdict(said('53100', 'could not extend file')), 'full')
+    assert.equal(classifyPostgresError(driverError('53100', 'could not extend file')), 'full')
     for (const reason of ['Disk quota exceeded', 'File too large']) {
-      assert.equal(postgresVerdict(said('XX000', `could not write to file "base/pgsql_tmp/1": ${reason}`)), 'full')
+      assert.equal(
+        classifyPostgresError(driverError('XX000', `could not write to file "base/pgsql_tmp/1": ${reason}`)),
+        'full'
+      )
     }
-    const translated = Object.assign(said('XX000', 'não pôde estender arquivo "base/1/2": Quota de disco excedida'), {
-      routine: 'mdextend'
-    })
-    assert.equal(postgresVerdict(translated), 'full')
-    assert.equal(postgresVerdict(said('XX000', 'unable to read data from DB node 1')), 'unknown')
-    assert.equal(postgresVerdict(said('53200', 'out of memory')), 'final')
+    const translated = Object.assign(
+      driverError('XX000', 'não pôde estender arquivo "base/1/2": Quota de disco excedida'),
+      {
+        routine: 'mdextend'
+      }
+    )
+    assert.equal(classifyPostgresError(translated), 'full')
+    assert.equal(classifyPostgresError(driverError('XX000', 'unable to read data from DB node 1')), 'unknown')
+    assert.equal(classifyPostgresError(driverError('53200', 'out of memory')), 'permanent')
     for (const code of ['SQLITE_FULL', 'SQLITE_IOERR_WRITE', 'SQLITE_IOERR_SHMSIZE']) {
-      assert.equal(sqliteVerdict(said(code)), 'full', code)
+      assert.equal(classifySqliteError(driverError(code)), 'full', code)
     }
-    assert.equal(sqliteVerdict(said('SQLITE_IOERR_READ')), 'final')
+    assert.equal(classifySqliteError(driverError('SQLITE_IOERR_READ')), 'permanent')
   })
 })

@@ -2,17 +2,17 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { createConnection, type RowDataPacket } from 'mysql2/promise'
 import { startGalera } from '../helper/galera.ts'
-import { Client, defer, eventually, freshDatabase, signedIn, skipUnlessInCi, startServer } from '../helper.ts'
+import { Client, createTestDatabase, defer, eventually, signedIn, skipUnlessInCi, startServer } from '../helper.ts'
 
 /** The read waits until the test lets the node catch up, so no timeout may end it. */
-const patient = { DB_STATEMENT_MS: '60000', DB_REQUEST_MS: '60000' }
+const longTimeouts = { DB_STATEMENT_MS: '60000', DB_REQUEST_MS: '60000' }
 
 test('a read on a lagging Galera node waits for the write that another node acknowledged', async t => {
   const nodes = await startGalera(t)
-  const missing = skipUnlessInCi(nodes ? undefined : 'this MariaDB has no Galera')
-  if (!nodes) return t.skip(missing)
-  const database = await freshDatabase(t, 'mariadb', { server: nodes[0] })
-  const onSecondNode = { ...database.envThrough(Number(new URL(nodes[1]).port)), ...patient }
+  const skipReason = skipUnlessInCi(nodes ? undefined : 'this MariaDB has no Galera')
+  if (!nodes) return t.skip(skipReason)
+  const database = await createTestDatabase(t, 'mariadb', { server: nodes[0] })
+  const onSecondNode = { ...database.envWithPort(Number(new URL(nodes[1]).port)), ...longTimeouts }
   const [first, causal, nonCausal] = await Promise.all([
     startServer(t, database.env),
     startServer(t, onSecondNode),

@@ -2,25 +2,25 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { readConfig } from '../../src/config/config.ts'
 import { openStore } from '../../src/open-store.ts'
-import { noEvents } from '../../src/store/events.ts'
-import { sessionSecret } from '../helper/databases.ts'
+import { NOOP_STORE_EVENTS } from '../../src/store/events.ts'
+import { TEST_SESSION_SECRET } from '../helper/databases.ts'
 import { skipUnlessInCi } from '../helper/engines.ts'
 import { startGalera } from '../helper/galera.ts'
 import { defer } from '../helper/scope.ts'
-import { freshDatabase } from '../helper.ts'
+import { createTestDatabase } from '../helper.ts'
 
-const MAILS = 300
-const TIME_MS = 60_000
+const MAIL_COUNT = 300
+const TIMEOUT_MS = 60_000
 
 test('each mail is one web server’s, of two on both nodes of a Galera cluster that reach for it at once', async t => {
   const nodes = await startGalera(t)
-  const missing = skipUnlessInCi(nodes ? undefined : 'this MariaDB has no Galera')
-  if (!nodes) return t.skip(missing)
-  const database = await freshDatabase(t, 'mariadb', { server: nodes[0] })
+  const skipReason = skipUnlessInCi(nodes ? undefined : 'this MariaDB has no Galera')
+  if (!nodes) return t.skip(skipReason)
+  const database = await createTestDatabase(t, 'mariadb', { server: nodes[0] })
   const stores = await Promise.all(
     nodes.map(async node => {
-      const env = database.envThrough(Number(new URL(node).port))
-      const store = await openStore(readConfig({ ...env, SESSION_SECRET: sessionSecret }), noEvents)
+      const env = database.envWithPort(Number(new URL(node).port))
+      const store = await openStore(readConfig({ ...env, SESSION_SECRET: TEST_SESSION_SECRET }), NOOP_STORE_EVENTS)
       defer(t, () => store.dialect.close(0))
       return store
     })
@@ -28,22 +28,24 @@ test('each mail is one web server’s, of two on both nodes of a Galera cluster 
   const now = Date.now()
   await database.query(
     `insert into mails (id, account_id, kind, language, queued_at, due_at, tries)
-     select concat('m', seq), 1, 'password', 'pt', ${now}, ${now}, 0 from seq_1_to_${MAILS}`
+     select concat('m', seq), 1, 'password', 'pt', ${now}, ${now}, 0 from seq_1_to_${MAIL_COUNT}`
   )
-  const seen = await Promise.all(stores.map(({ mails, begin }) => mails.due(begin(TIME_MS), now, MAILS)))
-  const taken = await Promise.all(
-    stores.map(async ({ mails, begin }, node) => {
-      const mine: string[] = []
-      assert.equal(seen[node]?.length, MAILS)
-      for (const mail of seen[node] ?? []) {
-        const db = begin(TIME_MS)
-        const isMine = await db.repeatable(() => mails.putOff(db, mail, { dueAt: now + TIME_MS, tries: 1 }))
-        if (isMine) mine.push(mail.id)
+  const dueByNode = await Promise.all(
+    stores.map(({ mails, createSession }) => mails.listDue(createSession(TIMEOUT_MS), now, MAIL_COUNT))
+  )
+  const claimedByNode = await Promise.all(
+    stores.map(async ({ mails, createSession }, node) => {
+      const claimed: string[] = []
+      assert.equal(dueByNode[node]?.length, MAIL_COUNT)
+      for (const mail of dueByNode[node] ?? []) {
+        const db = createSession(TIMEOUT_MS)
+        const isClaimed = await db.withRetry(() => mails.reschedule(db, mail, { dueAt: now + TIMEOUT_MS, tries: 1 }))
+        if (isClaimed) claimed.push(mail.id)
       }
-      return mine
+      return claimed
     })
   )
-  const all = taken.flat()
-  assert.equal(all.length, MAILS)
-  assert.equal(new Set(all).size, MAILS)
+  const all = claimedByNode.flat()
+  assert.equal(all.length, MAIL_COUNT)
+  assert.equal(new Set(all).size, MAIL_COUNT)
 })

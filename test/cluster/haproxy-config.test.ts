@@ -9,7 +9,7 @@ import { defer, request, skipWithoutHaproxy, wait } from '../helper.ts'
 const skip = skipWithoutHaproxy()
 
 /** What a client says of itself that only a balancer may say, in the spellings that there are. */
-const FORGED = {
+const FORGED_HEADERS = {
   'X-Forwarded-For': '203.0.113.7',
   'x-forwarded-proto': 'https',
   'X-FORWARDED-HOST': 'evil.test',
@@ -21,7 +21,7 @@ const FORGED = {
 }
 
 /** A web server that answers with the request's headers as they came. */
-async function startMirror(t: TestContext): Promise<number> {
+async function startEchoServer(t: TestContext): Promise<number> {
   const server = http.createServer((request, response) => response.end(JSON.stringify(request.rawHeaders)))
   server.listen(0, '127.0.0.1')
   await once(server, 'listening')
@@ -31,17 +31,18 @@ async function startMirror(t: TestContext): Promise<number> {
 
 for (const name of ['web.cfg', 'web-report.cfg', 'web-three.cfg']) {
   test(`${name}: what a client says of itself reaches no web server`, { skip }, async t => {
-    const { site } = await startLabBalancer(t, name, await startMirror(t))
-    const answer = await request(site, { headers: { ...FORGED, 'X-Own': 'kept' } })
-    assert.equal(answer.status, 200, answer.text)
-    const seen = answer.json() as string[]
-    const names = seen.filter((_, index) => index % 2 === 0).map(text => text.toLowerCase())
-    const values = seen.filter((_, index) => index % 2 === 1)
+    const { site } = await startLabBalancer(t, name, await startEchoServer(t))
+    const response = await request(site, { headers: { ...FORGED_HEADERS, 'X-Own': 'kept' } })
+    assert.equal(response.status, 200, response.text)
+    const rawHeaders = response.json() as string[]
+    const names = rawHeaders.filter((_, index) => index % 2 === 0).map(text => text.toLowerCase())
+    const values = rawHeaders.filter((_, index) => index % 2 === 1)
     assert.ok(values.includes('kept'), 'other headers go through')
-    for (const value of Object.values(FORGED)) assert.ok(!values.includes(value), `${value} in ${seen.join(' ')}`)
+    for (const value of Object.values(FORGED_HEADERS))
+      assert.ok(!values.includes(value), `${value} in ${rawHeaders.join(' ')}`)
     if (name !== 'web.cfg') return
-    const own = names.filter(text => /^(x-forwarded-|forwarded$|x-request-id$)/.test(text))
-    assert.deepEqual(own.sort(), ['x-forwarded-for', 'x-request-id'], 'once each, the balancer’s own')
+    const proxyHeaders = names.filter(text => /^(x-forwarded-|forwarded$|x-request-id$)/.test(text))
+    assert.deepEqual(proxyHeaders.sort(), ['x-forwarded-for', 'x-request-id'], 'once each, the balancer’s own')
     assert.ok(values.includes('127.0.0.1'))
   })
 }
@@ -49,30 +50,34 @@ for (const name of ['web.cfg', 'web-report.cfg', 'web-three.cfg']) {
 test('web.cfg: asks web servers for signs of life for browsers and their scripts, and for no program', {
   skip
 }, async t => {
-  const { site } = await startLabBalancer(t, 'web.cfg', await startMirror(t))
-  for (const [headers, isAsked] of [
+  const { site } = await startLabBalancer(t, 'web.cfg', await startEchoServer(t))
+  for (const [headers, expectsInterim] of [
     [{ accept: 'text/html,application/xhtml+xml' }, true],
     [{ accept: 'application/json', 'sec-fetch-mode': 'cors' }, true],
     [{}, false],
     [{ accept: '*/*' }, false],
     [{ accept: 'application/json', 'x-carrinho-interim': '102' }, false]
   ] as const) {
-    const seen = ((await request(site, { headers })).json() as string[]).map(text => text.toLowerCase())
-    const at = seen.indexOf('x-carrinho-interim')
-    assert.equal(at < 0 ? undefined : seen[at + 1], isAsked ? '102' : undefined, JSON.stringify(headers))
+    const rawHeaders = ((await request(site, { headers })).json() as string[]).map(text => text.toLowerCase())
+    const index = rawHeaders.indexOf('x-carrinho-interim')
+    assert.equal(
+      index < 0 ? undefined : rawHeaders[index + 1],
+      expectsInterim ? '102' : undefined,
+      JSON.stringify(headers)
+    )
   }
 })
 
 for (const name of ['web.cfg', 'web-report.cfg', 'web-three.cfg', 'db.cfg', 'db-report.cfg']) {
   test(`${name}: whoever is asked for the password of the statistics is told it`, { skip }, async t => {
-    const { site, statistics } = await startLabBalancer(t, name, await startMirror(t))
+    const { site, statistics } = await startLabBalancer(t, name, await startEchoServer(t))
     const pages = [`${statistics}/stats`, ...(name === 'web-three.cfg' ? [`${site}/haproxy_stats`] : [])]
     for (const page of pages) {
       // HAProxy hangs up after a 401, and does not say so before.
-      const asked = await request(page, { headers: { connection: 'close' } })
-      assert.equal(asked.status, 401)
-      const [, user, password] = /user (\w+), password (\w+)/.exec(asked.text) ?? []
-      assert.match(String(asked.headers['www-authenticate']), new RegExp(`user ${user}, password ${password}`))
+      const challenge = await request(page, { headers: { connection: 'close' } })
+      assert.equal(challenge.status, 401)
+      const [, user, password] = /user (\w+), password (\w+)/.exec(challenge.text) ?? []
+      assert.match(String(challenge.headers['www-authenticate']), new RegExp(`user ${user}, password ${password}`))
       const authorization = `Basic ${Buffer.from(`${user}:${password}`).toString('base64')}`
       assert.equal((await request(page, { headers: { authorization } })).status, 200)
     }
@@ -82,12 +87,12 @@ for (const name of ['web.cfg', 'web-report.cfg', 'web-three.cfg', 'db.cfg', 'db-
 test('web.cfg: what carries a key is sent again when a web server breaks off, and no other write is', {
   skip
 }, async t => {
-  const tries = new Map<string, number>()
+  const attempts = new Map<string, number>()
   const server = http.createServer((request, response) => {
     request.resume().once('end', () => {
-      const name = request.url ?? ''
-      tries.set(name, (tries.get(name) ?? 0) + 1)
-      if (tries.get(name) === 1) request.socket.destroy()
+      const path = request.url ?? ''
+      attempts.set(path, (attempts.get(path) ?? 0) + 1)
+      if (attempts.get(path) === 1) request.socket.destroy()
       else response.end('done')
     })
   })
@@ -97,7 +102,7 @@ test('web.cfg: what carries a key is sent again when a web server breaks off, an
   const { site } = await startLabBalancer(t, 'web.cfg', (server.address() as AddressInfo).port)
   const key = { 'idempotency-key': '8a7d4c0e-3f5b-4c3a-9a57-0c5f0a1f7d11' }
   const form = { 'content-type': 'application/x-www-form-urlencoded' }
-  for (const [method, headers, body, isRepeated] of [
+  for (const [method, headers, body, isRetried] of [
     ['POST', { ...key, 'content-type': 'application/json' }, '{"name":"a"}', true],
     ['PATCH', { ...key, 'content-type': 'application/json' }, '{"done":true}', true],
     ['DELETE', key, undefined, true],
@@ -108,23 +113,28 @@ test('web.cfg: what carries a key is sent again when a web server breaks off, an
     ['PATCH', { 'content-type': 'application/json' }, '{"done":true}', false],
     ['DELETE', {}, undefined, false]
   ] as const) {
-    const name = `/${method}-${tries.size}`
-    const sent = body === undefined ? {} : { body, headers: { ...headers, 'content-length': String(body.length) } }
+    const path = `/${method}-${attempts.size}`
+    const bodyOptions =
+      body === undefined ? {} : { body, headers: { ...headers, 'content-length': String(body.length) } }
     // A connection that broke when it was used again is closed to the client, too: no answer.
-    const status = await request(`${site}${name}`, { method, headers, ...sent }).then(
+    const status = await request(`${site}${path}`, { method, headers, ...bodyOptions }).then(
       reply => reply.status,
       () => 502
     )
-    assert.deepEqual([status, tries.get(name)], isRepeated ? [200, 2] : [502, 1], `${name} ${JSON.stringify(headers)}`)
+    assert.deepEqual(
+      [status, attempts.get(path)],
+      isRetried ? [200, 2] : [502, 1],
+      `${path} ${JSON.stringify(headers)}`
+    )
   }
 })
 
 test('web.cfg: what does not fit its buffer is waited for, and so is whoever sends slowly', { skip }, async t => {
-  const asked: string[] = []
+  const receivedPaths: string[] = []
   const server = http.createServer((request, response) => {
     // The checks.
     if (request.method === 'GET') return response.end('ready')
-    asked.push(request.url ?? '')
+    receivedPaths.push(request.url ?? '')
     // Longer than a server may be silent where another one can be asked.
     request.resume().once('end', () => setTimeout(() => response.end('done'), 2_000))
   })
@@ -133,20 +143,20 @@ test('web.cfg: what does not fit its buffer is waited for, and so is whoever sen
   defer(t, () => server.close())
   const { site } = await startLabBalancer(t, 'web.cfg', (server.address() as AddressInfo).port)
   const send = async (path: string, headers: http.OutgoingHttpHeaders, parts: number, pauseMs: number) => {
-    const sent = http.request(`${site}${path}`, {
+    const upload = http.request(`${site}${path}`, {
       method: 'POST',
       headers: { 'idempotency-key': path.slice(1), ...headers },
       agent: false
     })
-    const answered = once(sent, 'response') as Promise<[http.IncomingMessage]>
+    const responsePromise = once(upload, 'response') as Promise<[http.IncomingMessage]>
     for (let part = 0; part < parts; part++) {
       if (part > 0) await wait(pauseMs)
-      sent.write(Buffer.alloc(20_480 / parts, 'a'))
+      upload.write(Buffer.alloc(20_480 / parts, 'a'))
     }
-    sent.end()
-    const [answer] = await answered
-    answer.resume()
-    return answer.statusCode
+    upload.end()
+    const [response] = await responsePromise
+    response.resume()
+    return response.statusCode
   }
   const length = { 'content-length': '20480' }
   const replies = [
@@ -158,7 +168,7 @@ test('web.cfg: what does not fit its buffer is waited for, and so is whoever sen
     send('/slow', length, 10, 1_000)
   ]
   assert.deepEqual(await Promise.all(replies), [200, 200, 200, 200])
-  assert.deepEqual(asked.sort(), ['/chunked', '/paused', '/slow', '/whole'], 'each is sent on once')
+  assert.deepEqual(receivedPaths.sort(), ['/chunked', '/paused', '/slow', '/whole'], 'each is sent on once')
 })
 
 test('web.cfg: a stream of events goes on while it says something every few seconds', { skip }, async t => {

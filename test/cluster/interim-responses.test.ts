@@ -4,28 +4,28 @@ import http from 'node:http'
 import net from 'node:net'
 import { describe, test } from 'node:test'
 import {
+  createTestDatabase,
   eventually,
   forEachEngine,
-  freshDatabase,
-  patiently,
-  portOf,
+  getDatabasePort,
   request,
   type Scope,
+  scaledTimeout,
   signedIn,
   skipWithoutHaproxy,
   startHaproxy,
   startServer,
+  startTcpProxy,
   type TestServer,
-  tcpProxy,
-  untilByTurns,
-  webBalancer
+  waitForRoundRobin,
+  webBalancerConfig
 } from '../helper.ts'
 
 /** HAProxy gives up on a server that is silent for this long. The lab allows less, but a test machine may be busy. */
-const SERVER_TIMEOUT_MS = Number(patiently(3000))
+const SERVER_TIMEOUT_MS = Number(scaledTimeout(3000))
 const INTERIM_INTERVAL_MS = 500
 /** No database timeout expires during an outage of these tests: each outage ends on an event. */
-const patient = { DB_CONNECT_MS: '60000', DB_STATEMENT_MS: '60000', DB_REQUEST_MS: '60000' }
+const longTimeouts = { DB_CONNECT_MS: '60000', DB_STATEMENT_MS: '60000', DB_REQUEST_MS: '60000' }
 
 /** Starts a request. `interim` grows as interim responses arrive. */
 function startRequest(url: string, headers: Record<string, string>) {
@@ -43,7 +43,7 @@ function startRequest(url: string, headers: Record<string, string>) {
 }
 
 /** All that the server sends to a client of HTTP/1.0. */
-async function getAsOldClient(port: number, path: string, cookie: string): Promise<string> {
+async function getWithHttp10(port: number, path: string, cookie: string): Promise<string> {
   const socket = net.connect(port, '127.0.0.1')
   const chunks: Buffer[] = []
   socket.on('data', chunk => chunks.push(chunk))
@@ -52,19 +52,19 @@ async function getAsOldClient(port: number, path: string, cookie: string): Promi
   return Buffer.concat(chunks).toString()
 }
 
-const cookieOf = (client: { cookies: Map<string, string> }) =>
+const cookieHeader = (client: { cookies: Map<string, string> }) =>
   [...client.cookies].map(([name, value]) => `${name}=${value}`).join('; ')
 
-const asked = { 'x-carrinho-interim': '102' }
+const interimHeader = { 'x-carrinho-interim': '102' }
 
 /** A server that reaches its database through a proxy, and a signed-in client. */
 async function startSite(t: Scope) {
-  const database = await freshDatabase(t, 'mariadb')
-  const proxy = await tcpProxy(t, portOf(database))
-  const env = { ...database.envThrough(proxy.port), ...patient }
+  const database = await createTestDatabase(t, 'mariadb')
+  const proxy = await startTcpProxy(t, getDatabasePort(database))
+  const env = { ...database.envWithPort(proxy.port), ...longTimeouts }
   const server = await startServer(t, env)
   const client = await signedIn(t, server)
-  const cookie = cookieOf(client)
+  const cookie = cookieHeader(client)
   return {
     env,
     server,
@@ -74,7 +74,7 @@ async function startSite(t: Scope) {
     async duringOutage<T>(count: number, send: () => Promise<T>): Promise<T> {
       proxy.freeze()
       const result = send()
-      const control = startRequest(`${server.url}/carrinho/`, { ...asked, cookie })
+      const control = startRequest(`${server.url}/carrinho/`, { ...interimHeader, cookie })
       await eventually(() => assert.ok(control.interim.length >= count, `interim responses: ${control.interim}`))
       await proxy.restore()
       return (await Promise.all([result, control.response]))[0]
@@ -85,7 +85,7 @@ async function startSite(t: Scope) {
 forEachEngine('while its database is slow, a web server', () => {
   test('sends 102 repeatedly to a trusted balancer that requests it', async t => {
     const { server, cookie, duringOutage } = await startSite(t)
-    const send = () => startRequest(`${server.url}/carrinho/`, { ...asked, cookie }).response
+    const send = () => startRequest(`${server.url}/carrinho/`, { ...interimHeader, cookie }).response
     const { status, interim } = await duringOutage(4, send)
     assert.equal(status, 200)
     assert.ok(interim.length >= 3 && interim.every(code => code === 102), `interim responses: ${interim}`)
@@ -93,11 +93,11 @@ forEachEngine('while its database is slow, a web server', () => {
 
   test('sends no 102 unless it is requested: some balancers take it for the final response', async t => {
     const { server, cookie, duringOutage } = await startSite(t)
-    const others: Record<string, string>[] = [
+    const headerSets: Record<string, string>[] = [
       { accept: 'text/html', 'sec-fetch-mode': 'navigate' },
       { 'x-carrinho-interim': '' }
     ]
-    for (const headers of others) {
+    for (const headers of headerSets) {
       const send = () => startRequest(`${server.url}/carrinho/`, { ...headers, cookie }).response
       assert.deepEqual(await duringOutage(4, send), { status: 200, interim: [] }, JSON.stringify(headers))
     }
@@ -106,7 +106,7 @@ forEachEngine('while its database is slow, a web server', () => {
   test('sends no 102 to a client that is not a trusted balancer', async t => {
     const { env, cookie, duringOutage } = await startSite(t)
     const distrusting = await startServer(t, { ...env, TRUST_PROXY: '192.0.2.1' })
-    const send = () => startRequest(`${distrusting.url}/carrinho/`, { ...asked, cookie }).response
+    const send = () => startRequest(`${distrusting.url}/carrinho/`, { ...interimHeader, cookie }).response
     assert.deepEqual(await duringOutage(4, send), { status: 200, interim: [] })
   })
 }, ['mariadb'])
@@ -114,7 +114,7 @@ forEachEngine('while its database is slow, a web server', () => {
 describe('behind HAProxy with a short server timeout', { skip: skipWithoutHaproxy() ?? false }, () => {
   forEachEngine('a web server', () => {
     const balancer = (servers: TestServer[]) =>
-      webBalancer(servers, {
+      webBalancerConfig(servers, {
         isChecked: false,
         defaults: [
           `timeout server ${SERVER_TIMEOUT_MS}ms`,
@@ -134,30 +134,30 @@ describe('behind HAProxy with a short server timeout', { skip: skipWithoutHaprox
     test('that waits for its database sends no interim answer to an HTTP/1.0 client, which knows none', async t => {
       const { server, cookie, duringOutage } = await startSite(t)
       const front = await startHaproxy(t, balancer([server]))
-      assert.match(await duringOutage(2, () => getAsOldClient(front.port, '/carrinho/', cookie)), /^HTTP\/1\.\d 200 /)
+      assert.match(await duringOutage(2, () => getWithHttp10(front.port, '/carrinho/', cookie)), /^HTTP\/1\.\d 200 /)
     })
 
     test('that is frozen is given up, and the write goes to the other one, once', async t => {
-      const { env } = await freshDatabase(t, 'mariadb')
+      const { env } = await createTestDatabase(t, 'mariadb')
       const servers = await Promise.all([startServer(t, env), startServer(t, env)])
       const front = await startHaproxy(t, balancer(servers))
-      await untilByTurns(front)
+      await waitForRoundRobin(front)
       const client = await signedIn(t, front)
       const [frozen, other] = servers as [TestServer, TestServer]
       frozen.process.kill('SIGSTOP')
       t.after(() => frozen.process.kill('SIGCONT'))
-      const slowest: number[] = []
+      const durationsMs: number[] = []
       for (let n = 0; n < 4; n++) {
         const startedAt = performance.now()
         const reply = await client.addItem({ tipo: `item ${n}` })
-        slowest.push(performance.now() - startedAt)
+        durationsMs.push(performance.now() - startedAt)
         assert.equal(reply.status, 303)
         assert.equal(reply.headers['x-served-by'], other.name)
       }
       frozen.process.kill('SIGCONT')
       await eventually(async () => assert.equal((await request(`${frozen.url}/health/live`)).status, 200))
       assert.deepEqual((await client.items()).map(item => item.tipo).sort(), ['item 0', 'item 1', 'item 2', 'item 3'])
-      assert.ok(Math.max(...slowest) > SERVER_TIMEOUT_MS / 2, 'the frozen one was asked first at least once')
+      assert.ok(Math.max(...durationsMs) > SERVER_TIMEOUT_MS / 2, 'the frozen one was asked first at least once')
     })
   }, ['mariadb'])
 })

@@ -4,22 +4,22 @@ import { test } from 'node:test'
 import {
   assertAddedOnce,
   type Client,
+  createTestDatabase,
   eventually,
-  firstReleasesForm,
   forEachEngine,
-  freshDatabase,
   type Item,
+  legacyAddForm,
   signedIn,
   startServer,
   type TestServer
 } from '../helper.ts'
 
 /** Adds items without pause until the server is gone; `acknowledged` grows as answers come. */
-async function writeUntilGone(client: Client, label: string, acknowledged: string[]): Promise<void> {
+async function writeUntilKilled(client: Client, label: string, acknowledged: string[]): Promise<void> {
   for (let n = 1; n <= 10_000; n++) {
     const tipo = `${label} item ${n}`
     const form = {
-      ...firstReleasesForm(client, { tipo, quantidade: 1 }),
+      ...legacyAddForm(client, { tipo, quantidade: 1 }),
       operation: randomBytes(16).toString('base64url')
     }
     try {
@@ -36,25 +36,25 @@ async function writeUntilGone(client: Client, label: string, acknowledged: strin
 async function killWhileWriting(server: TestServer, client: Client, round: number, acknowledged: string[]) {
   const before = acknowledged.length
   client.moveTo(server)
-  const writers = [1, 2, 3].map(writer => writeUntilGone(client, `round ${round} writer ${writer}`, acknowledged))
-  const enough = before + 5 + (round % 7) * 3
-  let isOver = false
-  const over = Promise.all(writers).finally(() => {
-    isOver = true
+  const writers = [1, 2, 3].map(writer => writeUntilKilled(client, `round ${round} writer ${writer}`, acknowledged))
+  const target = before + 5 + (round % 7) * 3
+  let haveWritersStopped = false
+  const writersStopped = Promise.all(writers).finally(() => {
+    haveWritersStopped = true
   })
-  over.catch(() => {})
-  await eventually(() => assert.ok(isOver || acknowledged.length >= enough, 'too few were acknowledged'), {
-    everyMs: 1
+  writersStopped.catch(() => {})
+  await eventually(() => assert.ok(haveWritersStopped || acknowledged.length >= target, 'too few were acknowledged'), {
+    intervalMs: 1
   })
   await server.kill()
-  await over
-  assert.ok(acknowledged.length >= enough)
+  await writersStopped
+  assert.ok(acknowledged.length >= target)
 }
 
 function assertNothingLost(items: Item[], acknowledged: string[]) {
-  const there = new Set(items.map(({ tipo }) => tipo))
+  const names = new Set(items.map(({ tipo }) => tipo))
   assert.deepEqual(
-    acknowledged.filter(name => !there.has(name)),
+    acknowledged.filter(name => !names.has(name)),
     [],
     'acknowledged, and lost'
   )
@@ -65,7 +65,7 @@ forEachEngine(
   'kill -9 in the middle of writing',
   engine => {
     test('loses nothing acknowledged and does not block the next start, 20 times over', async t => {
-      const { env } = await freshDatabase(t, engine)
+      const { env } = await createTestDatabase(t, engine)
       const acknowledged: string[] = []
       let server = await startServer(t, env)
       const client = await signedIn(t, server)
@@ -79,7 +79,7 @@ forEachEngine(
     })
 
     test('does not disturb a second server on the same folder', async t => {
-      const { env } = await freshDatabase(t, engine)
+      const { env } = await createTestDatabase(t, engine)
       const acknowledged: string[] = []
       const survivor = await startServer(t, env)
       const client = await signedIn(t, survivor)

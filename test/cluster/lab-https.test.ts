@@ -1,35 +1,39 @@
 import assert from 'node:assert/strict'
 import { execFile } from 'node:child_process'
 import { readFile } from 'node:fs/promises'
-import { request as ask } from 'node:https'
+import { request as httpsRequest } from 'node:https'
 import { join } from 'node:path'
 import { describe, test } from 'node:test'
 import { promisify } from 'node:util'
-import { makeCertificate, startLabBalancer } from '../helper/lab-balancer.ts'
+import { createLabCertificate, startLabBalancer } from '../helper/lab-balancer.ts'
 import {
   Client,
+  createPhoto,
+  createTempFolder,
   eventually,
-  photo,
   request,
-  sendPhoto,
   sharedSite,
   signedIn,
+  signedInWithItem,
   skipWithoutHaproxy,
   startServer,
-  tempFolder,
-  withItem
+  submitPictureForm
 } from '../helper.ts'
 
 const run = promisify(execFile)
 
 test('the lab’s authority is made once, by whichever balancer starts first, and vouches for no site with a name', async t => {
-  const folder = await tempFolder(t)
-  const [one, other, foreign] = ['one', 'other', 'foreign'].map(name => join(folder, name)) as [string, string, string]
-  await Promise.all([one, other].map(file => makeCertificate(folder, file, 'DNS:localhost', 'IP:192.168.1.20')))
-  await makeCertificate(folder, foreign, 'DNS:bank.example')
-  const verify = (file: string, ...more: string[]) =>
-    run('openssl', ['verify', '-x509_strict', '-CAfile', join(folder, 'authority.crt'), ...more, file])
-  for (const file of [one, other]) {
+  const folder = await createTempFolder(t)
+  const [first, other, foreign] = ['one', 'other', 'foreign'].map(name => join(folder, name)) as [
+    string,
+    string,
+    string
+  ]
+  await Promise.all([first, other].map(file => createLabCertificate(folder, file, 'DNS:localhost', 'IP:192.168.1.20')))
+  await createLabCertificate(folder, foreign, 'DNS:bank.example')
+  const verify = (file: string, ...extraArgs: string[]) =>
+    run('openssl', ['verify', '-x509_strict', '-CAfile', join(folder, 'authority.crt'), ...extraArgs, file])
+  for (const file of [first, other]) {
     await verify(file, '-purpose', 'sslserver', '-verify_ip', '192.168.1.20')
     assert.match(await readFile(file, 'utf8'), /BEGIN CERTIFICATE.*BEGIN PRIVATE KEY/s)
   }
@@ -43,14 +47,14 @@ describe('the lab’s own balancer', { skip: skipWithoutHaproxy() ?? false }, ()
     const { site: plain, https } = await startLabBalancer(t, 'web.cfg', site.server.port)
     const authority = await request(`${plain}/lab.crt`)
     assert.equal(authority.headers['content-type'], 'application/x-x509-ca-cert')
-    const answerTo = (ca?: string) =>
+    const getStatus = (ca?: string) =>
       new Promise((resolve, reject) => {
-        ask(`${https}/health/live`, { ca, agent: false }, answer => resolve(answer.resume().statusCode))
+        httpsRequest(`${https}/health/live`, { ca, agent: false }, response => resolve(response.resume().statusCode))
           .once('error', reject)
           .end()
       })
-    assert.equal(await answerTo(authority.text), 200)
-    await assert.rejects(answerTo(), /certificate/)
+    assert.equal(await getStatus(authority.text), 200)
+    await assert.rejects(getStatus(), /certificate/)
   })
 
   test('has cookies for HTTPS alone kept there, and leaves plain HTTP as it was', async t => {
@@ -65,25 +69,28 @@ describe('the lab’s own balancer', { skip: skipWithoutHaproxy() ?? false }, ()
 
   test('carries pictures and the stream of changes over HTTPS', async t => {
     const { https } = await startLabBalancer(t, 'web.cfg', site.server.port)
-    const { client, id } = await withItem(t, { url: https })
-    const small = await photo()
+    const { client, id } = await signedInWithItem(t, { url: https })
+    const small = await createPhoto()
     const large = Buffer.concat([small, Buffer.alloc(20 * 1024 * 1024 - small.length)])
-    assert.equal((await sendPhoto(client, id, large)).status, 303)
+    assert.equal((await submitPictureForm(client, id, large)).status, 303)
 
-    let heard = ''
+    let received = ''
     const cookie = [...client.cookies].map(pair => pair.join('=')).join('; ')
-    const stream = ask(`${https}/eventos`, { headers: { cookie }, agent: false, rejectUnauthorized: false }, answer =>
-      answer.setEncoding('utf8').on('data', text => {
-        heard += text
-      })
+    const stream = httpsRequest(
+      `${https}/eventos`,
+      { headers: { cookie }, agent: false, rejectUnauthorized: false },
+      response =>
+        response.setEncoding('utf8').on('data', text => {
+          received += text
+        })
     )
     stream.on('error', () => {}).end()
     t.after(() => stream.destroy())
-    await eventually(() => assert.match(heard, /^event: /m))
-    const before = heard.length
+    await eventually(() => assert.match(received, /^event: /m))
+    const before = received.length
     const phone = new Client(t, { url: https })
     await phone.login(client.account)
     await phone.addItem({ tipo: 'Peras' })
-    await eventually(() => assert.match(heard.slice(before), /^event: list$/m))
+    await eventually(() => assert.match(received.slice(before), /^event: list$/m))
   })
 })

@@ -2,58 +2,67 @@ import assert from 'node:assert/strict'
 import { mkdir } from 'node:fs/promises'
 import { readConfig } from '../../src/config/config.ts'
 import { openStore } from '../../src/open-store.ts'
-import { noEvents } from '../../src/store/events.ts'
-import { cli, defer, type Engine, freshDatabase, type Scope, type TestDatabase } from '../helper.ts'
+import { NOOP_STORE_EVENTS } from '../../src/store/events.ts'
+import { createTestDatabase, defer, type Engine, runCli, type Scope, type TestDatabase } from '../helper.ts'
 
-export const PASSWORD = 'uma palavra-passe'
+export const TEST_PASSWORD = 'uma palavra-passe'
 
 /** Without processes, as there are many databases to try. */
-export async function open(t: Scope, database: TestDatabase) {
-  const store = await openStore(readConfig({ ...database.env, SESSION_SECRET: 'a secret of these tests' }), noEvents)
+export async function openTestStore(t: Scope, database: TestDatabase) {
+  const store = await openStore(
+    readConfig({ ...database.env, SESSION_SECRET: 'a secret of these tests' }),
+    NOOP_STORE_EVENTS
+  )
   defer(t, () => store.dialect.close(0))
   return store
 }
 
-export async function migrated(database: TestDatabase) {
-  const result = await cli(['migrate'], database.env)
+export async function runMigrateCommand(database: TestDatabase) {
+  const result = await runCli(['migrate'], database.env)
   assert.equal(result.code, 0, result.stderr)
   return result.stdout
 }
 
-export const guideRows = [
+export const legacyRowInserts = [
   "insert into clientes (id_cliente, nome, email, password) values (1, 'Inês', 'ines@example.org', 'x'), (7, 'Rui', 'rui@example.org', 'x')",
   "insert into compras (id_compras, id_cliente, tipo, quantidade, local) values (1, 1, 'Pão', 2, 'Aqui'), (9, 7, 'Leite', 1, 'Ali')"
 ]
-export const emails = ['ines@example.org', 'rui@example.org']
+export const legacyEmails = ['ines@example.org', 'rui@example.org']
 
-export const mysqlTables = (
+export const legacyMysqlTables = (
   options = '',
   id = 'int not null auto_increment primary key',
   text = 'varchar(255) not null'
 ) => [
   `create table clientes (id_cliente ${id}, nome ${text}, email ${text}, password ${text}) ${options}`,
   `create table compras (id_compras ${id}, id_cliente int, tipo ${text}, quantidade int not null, local ${text}) ${options}`,
-  ...guideRows
+  ...legacyRowInserts
 ]
-export const pgTables = (id = 'serial primary key', text = 'varchar(255) not null', quantity = 'integer not null') => [
+export const legacyPostgresTables = (
+  id = 'serial primary key',
+  text = 'varchar(255) not null',
+  quantity = 'integer not null'
+) => [
   `create table clientes (id_cliente ${id}, nome ${text}, email ${text}, password ${text})`,
   `create table compras (id_compras ${id}, id_cliente integer references clientes, tipo ${text}, quantidade ${quantity}, local ${text})`,
-  ...guideRows
+  ...legacyRowInserts
 ]
 
-export const sqliteTables = [
+export const legacySqliteTables = [
   'create table clientes (id_cliente INTEGER NOT NULL, nome VARCHAR(80), email VARCHAR(120) NOT NULL, password VARCHAR(128) NOT NULL, PRIMARY KEY (id_cliente), UNIQUE (email))',
   'create table compras (id_compras INTEGER NOT NULL, id_cliente INTEGER, tipo VARCHAR, quantidade INTEGER, local VARCHAR, PRIMARY KEY (id_compras), FOREIGN KEY(id_cliente) REFERENCES clientes (id_cliente))',
   'create unique index ix_clientes_nome on clientes (nome)',
-  ...guideRows
+  ...legacyRowInserts
 ]
 
 /** The guide's tables with two accounts in them, as they most often are. */
-export const tablesOf = (engine: Engine) =>
-  ({ sqlite: () => sqliteTables, mariadb: () => mysqlTables(), postgres: () => pgTables() })[engine]()
+export const legacyTablesFor = (engine: Engine) =>
+  ({ sqlite: () => legacySqliteTables, mariadb: () => legacyMysqlTables(), postgres: () => legacyPostgresTables() })[
+    engine
+  ]()
 
-export async function make(t: Scope, engine: Engine, tables: string[]) {
-  const database = await freshDatabase(t, engine, { migrate: false })
+export async function createDatabaseWithTables(t: Scope, engine: Engine, tables: string[]) {
+  const database = await createTestDatabase(t, engine, { migrate: false })
   if (engine === 'sqlite') await mkdir(String(database.env.DATA_DIR), { recursive: true })
   for (const statement of tables) await database.query(statement)
   return database

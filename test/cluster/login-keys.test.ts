@@ -1,10 +1,19 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { Client, cli, forEachEngine, freshDatabase, newAccount, signedIn, startServer, visibleText } from '../helper.ts'
-import { make, migrated, PASSWORD, tablesOf } from './legacy-tables.ts'
+import {
+  Client,
+  createTestDatabase,
+  forEachEngine,
+  newAccount,
+  runCli,
+  signedIn,
+  startServer,
+  visibleText
+} from '../helper.ts'
+import { createDatabaseWithTables, legacyTablesFor, runMigrateCommand, TEST_PASSWORD } from './legacy-tables.ts'
 
 forEachEngine('accounts are compared by their own key, byte for byte', engine => {
-  const strangers = [
+  const nearMisses = [
     'ínes@example.org',
     'inés@example.org ',
     'INÉS@example.org',
@@ -13,27 +22,27 @@ forEachEngine('accounts are compared by their own key, byte for byte', engine =>
   ]
 
   test('and an e-mail that nobody has gets nobody a new password', async t => {
-    const database = await make(t, engine, tablesOf(engine))
-    const passwords = () => database.query('select password from clientes order by id_cliente')
+    const database = await createDatabaseWithTables(t, engine, legacyTablesFor(engine))
+    const readPasswords = () => database.query('select password from clientes order by id_cliente')
     // Before and after their rows are adopted.
-    await migrated(database)
+    await runMigrateCommand(database)
     await database.query('update clientes set email_key = null')
     for (const adopted of [false, true]) {
-      if (adopted) await migrated(database)
-      const before = await passwords()
-      for (const email of strangers) {
-        const set = await cli(['user', 'passwd', email, '--password-stdin'], database.env, PASSWORD)
-        assert.equal(set.code, 1, `${email}: ${set.stdout}`)
-        assert.match(set.stderr, /no account/)
+      if (adopted) await runMigrateCommand(database)
+      const before = await readPasswords()
+      for (const email of nearMisses) {
+        const result = await runCli(['user', 'passwd', email, '--password-stdin'], database.env, TEST_PASSWORD)
+        assert.equal(result.code, 1, `${email}: ${result.stdout}`)
+        assert.match(result.stderr, /no account/)
       }
-      assert.deepEqual(await passwords(), before)
+      assert.deepEqual(await readPasswords(), before)
     }
   })
 
   test('and those that differ by white space, line ends, capitals or invisible characters are one, the oldest', async t => {
-    const tables = tablesOf(engine)
-    const database = await make(t, engine, tables.slice(0, 2))
-    const written = [
+    const tables = legacyTablesFor(engine)
+    const database = await createDatabaseWithTables(t, engine, tables.slice(0, 2))
+    const storedEmails = [
       '\tÍNES@Example.org\r\n',
       'ínes@example.org',
       ' rui@example.org\u00a0',
@@ -41,15 +50,15 @@ forEachEngine('accounts are compared by their own key, byte for byte', engine =>
       'I\u0301nes@example.org',
       'ines@example.org'
     ]
-    const place = (n: number) => (engine === 'postgres' ? `$${n}` : '?')
-    for (const [i, email] of written.entries()) {
+    const placeholder = (n: number) => (engine === 'postgres' ? `$${n}` : '?')
+    for (const [i, email] of storedEmails.entries()) {
       await database.query(
-        `insert into clientes (id_cliente, nome, email, password) values (${i + 1}, ${place(1)}, ${place(2)}, 'x')`,
+        `insert into clientes (id_cliente, nome, email, password) values (${i + 1}, ${placeholder(1)}, ${placeholder(2)}, 'x')`,
         [`Pessoa ${i + 1}`, email]
       )
     }
-    const told = await migrated(database)
-    if (engine !== 'sqlite') assert.match(told, /adopted 3 account.*\n.*3 account\(s\), id_cliente 2, 4, 5/)
+    const output = await runMigrateCommand(database)
+    if (engine !== 'sqlite') assert.match(output, /adopted 3 account.*\n.*3 account\(s\), id_cliente 2, 4, 5/)
     const server = await startServer(t, database.env)
     for (const [email, id] of [
       ['ínes@example.org', 1],
@@ -58,35 +67,35 @@ forEachEngine('accounts are compared by their own key, byte for byte', engine =>
       ['\u200erui@example.org', 3],
       ['ines@example.org', 6]
     ] as const) {
-      const set = await cli(['user', 'passwd', email, '--password-stdin'], database.env, PASSWORD)
-      assert.equal(set.code, 0, `${JSON.stringify(email)}: ${set.stderr}`)
+      const result = await runCli(['user', 'passwd', email, '--password-stdin'], database.env, TEST_PASSWORD)
+      assert.equal(result.code, 0, `${JSON.stringify(email)}: ${result.stderr}`)
       const client = new Client(t, server)
-      await client.login({ email, password: PASSWORD })
+      await client.login({ email, password: TEST_PASSWORD })
       assert.ok(visibleText((await client.get('/conta')).text).includes(`Pessoa ${id}`), email)
     }
   })
 
   test('and whose key was made with an invisible character still gets in, also beside one without', async t => {
-    const database = await freshDatabase(t, engine)
+    const database = await createTestDatabase(t, engine)
     const server = await startServer(t, database.env)
     const [clean, hidden, alone] = ['ana@example.org', 'an\u200ba@example.org', 'so\u00adzinha@example.org']
-    await new Client(t, server).signup({ email: clean, name: 'Ana', password: `${PASSWORD} 1` })
-    await new Client(t, server).signup({ email: 'x@example.org', name: 'Outra', password: `${PASSWORD} 2` })
-    await new Client(t, server).signup({ email: 'y@example.org', name: 'Só', password: `${PASSWORD} 3` })
-    const place = (n: number) => (engine === 'postgres' ? `$${n}` : '?')
+    await new Client(t, server).signup({ email: clean, name: 'Ana', password: `${TEST_PASSWORD} 1` })
+    await new Client(t, server).signup({ email: 'x@example.org', name: 'Outra', password: `${TEST_PASSWORD} 2` })
+    await new Client(t, server).signup({ email: 'y@example.org', name: 'Só', password: `${TEST_PASSWORD} 3` })
+    const placeholder = (n: number) => (engine === 'postgres' ? `$${n}` : '?')
     const rekey = (to: string, from: string) =>
-      database.query(`update clientes set email = ${place(1)}, email_key = ${place(2)} where email = ${place(3)}`, [
-        to,
-        to,
-        from
-      ])
+      database.query(
+        `update clientes set email = ${placeholder(1)}, email_key = ${placeholder(2)} where email = ${placeholder(3)}`,
+        [to, to, from]
+      )
     await rekey(hidden, 'x@example.org')
     await rekey(alone, 'y@example.org')
-    const login = (email: string, n: number) => new Client(t, server).login({ email, password: `${PASSWORD} ${n}` })
+    const login = (email: string, n: number) =>
+      new Client(t, server).login({ email, password: `${TEST_PASSWORD} ${n}` })
     await login(hidden, 2)
     await login(alone, 3)
     await login(clean, 1)
-    await migrated(database)
+    await runMigrateCommand(database)
     await login(hidden, 2)
     await login(clean, 1)
     await login(alone, 3)
@@ -96,7 +105,7 @@ forEachEngine('accounts are compared by their own key, byte for byte', engine =>
     const taken = await visitor.post('/signup', {
       email: '\u202aana@example.org\u202c',
       name: 'Ana',
-      password: PASSWORD
+      password: TEST_PASSWORD
     })
     assert.equal(taken.status, 400, 'the e-mail is taken')
   })
@@ -104,23 +113,23 @@ forEachEngine('accounts are compared by their own key, byte for byte', engine =>
 
 forEachEngine('only a collision on the key itself', engine => {
   test('means that an item was sent already, or that an e-mail is taken', async t => {
-    const database = await freshDatabase(t, engine)
+    const database = await createTestDatabase(t, engine)
     const server = await startServer(t, database.env)
     const client = await signedIn(t, server)
     assert.equal((await client.addItem({ tipo: 'Um' })).status, 303)
     await database.query('create unique index one_shop on compras (local)')
     await database.query('create unique index one_name on clientes (nome)')
-    const refused = await client.addItem({ tipo: 'Dois' })
-    assert.equal(refused.status, 500)
+    const rejected = await client.addItem({ tipo: 'Dois' })
+    assert.equal(rejected.status, 500)
     const visitor = new Client(t, server)
     await visitor.get('/signup')
     assert.equal((await visitor.post('/signup', { ...newAccount(), name: client.account.name })).status, 500)
     if (engine === 'sqlite') await server.stop()
-    await migrated(database)
-    const again = engine === 'sqlite' ? await startServer(t, database.env) : server
-    client.moveTo(again)
+    await runMigrateCommand(database)
+    const restarted = engine === 'sqlite' ? await startServer(t, database.env) : server
+    client.moveTo(restarted)
     assert.equal((await client.addItem({ tipo: 'Dois' })).status, 303)
     assert.equal((await client.items()).length, 2)
-    await new Client(t, again).signup({ ...newAccount(), name: client.account.name })
+    await new Client(t, restarted).signup({ ...newAccount(), name: client.account.name })
   })
 })

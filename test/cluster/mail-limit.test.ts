@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict'
 import { before, test } from 'node:test'
 import { formatDateTime } from '../../src/i18n/index.ts'
-import { type Mailbox, newMailbox } from '../helper/mailbox.ts'
+import { createMailbox, type Mailbox } from '../helper/mailbox.ts'
 import {
   Client,
+  createTestDatabase,
   eventually,
   forEachEngine,
-  freshDatabase,
-  idOf,
+  getAccountIdByEmail,
   newAccount,
   type Scope,
   startServer,
@@ -25,8 +25,8 @@ forEachEngine('the mail limit, on two web servers', engine => {
   let servers: [TestServer, TestServer]
 
   before(async () => {
-    database = await freshDatabase(scope, engine)
-    mailbox = await newMailbox()
+    database = await createTestDatabase(scope, engine)
+    mailbox = await createMailbox()
     await mailbox.open(scope)
     const start = () => startServer(scope, { ...database.env, ...mailbox.env })
     servers = [await start(), await start()]
@@ -53,7 +53,7 @@ forEachEngine('the mail limit, on two web servers', engine => {
   }
 
   /** Waits until every mail is sent or postponed, and returns the postponed ones. */
-  const settle = () =>
+  const waitForQueue = () =>
     eventually(async () => {
       const rows = await database.query('select account_id, kind, queued_at, due_at from mails')
       assert.ok(rows.every(({ due_at }) => Number(due_at) > Date.now() + HOUR_MS / 2))
@@ -71,18 +71,18 @@ forEachEngine('the mail limit, on two web servers', engine => {
     const email = 'ana@example.org'
     const ana = await signUp(t, email)
     for (let n = 1; n < 40; n++) await ana.changePassword()
-    await settle()
+    await waitForQueue()
     const lastChangeAt = Date.now()
     await ana.changePassword()
-    const [merged, ...others] = await settle()
+    const [merged, ...others] = await waitForQueue()
     assert.equal(countMails(email), 3)
     assert.deepEqual(others, [])
     assert.ok(Number(merged?.queued_at) >= lastChangeAt)
 
     await skipHour()
-    const latest = (await mailbox.to(email, 4)).at(-1)
+    const latest = (await mailbox.waitForMails(email, 4)).at(-1)
     assert.ok(latest?.text.includes(formatDateTime('pt', new Date(Number(merged?.queued_at)))))
-    assert.deepEqual(await settle(), [])
+    assert.deepEqual(await waitForQueue(), [])
   })
 
   test('password notices delay neither a reset link nor the notice of a changed e-mail', async t => {
@@ -90,11 +90,14 @@ forEachEngine('the mail limit, on two web servers', engine => {
     const email = 'bia@example.org'
     const bia = await signUp(t, email)
     for (let n = 0; n < 5; n++) await bia.changePassword()
-    await settle()
+    await waitForQueue()
     await bia.requestReset()
-    await mailbox.resetLink(email, 4)
+    await mailbox.waitForResetLink(email, 4)
     await bia.changeEmail('other-bia@example.org')
-    assert.equal((await mailbox.to(email, 5)).at(-1)?.headers.get('subject'), 'O e-mail da sua conta foi mudado')
+    assert.equal(
+      (await mailbox.waitForMails(email, 5)).at(-1)?.headers.get('subject'),
+      'O e-mail da sua conta foi mudado'
+    )
   })
 
   test('changing the e-mail back and forth sends three notices of each kind to each address', async t => {
@@ -104,7 +107,7 @@ forEachEngine('the mail limit, on two web servers', engine => {
       await account.changeEmail('dan@example.org')
       await account.changeEmail('cid@example.org')
     }
-    await settle()
+    await waitForQueue()
     assert.deepEqual([countMails('cid'), countMails('dan')], [6, 6])
   })
 
@@ -112,7 +115,7 @@ forEachEngine('the mail limit, on two web servers', engine => {
     for (const email of ['eva@example.org', 'Eva@example.org', 'EVA@example.org', 'eva@EXAMPLE.org']) {
       const eva = await signUp(t, email)
       await eva.changePassword()
-      await settle()
+      await waitForQueue()
       await eva.remove()
     }
     assert.equal(countMails('eva'), 3)
@@ -121,10 +124,10 @@ forEachEngine('the mail limit, on two web servers', engine => {
   test('plus addresses share one limit, which leaves that of the plain address unused', async t => {
     t.after(clearQueue)
     for (let n = 0; n < 5; n++) await (await signUp(t, `gil+${n}@example.org`)).changePassword()
-    assert.equal((await settle()).length, 2, 'notices to different addresses are not merged')
+    assert.equal((await waitForQueue()).length, 2, 'notices to different addresses are not merged')
     assert.equal(countMails('gil+'), 3)
     await (await signUp(t, 'gil@example.org')).changePassword()
-    await mailbox.to('gil@example.org')
+    await mailbox.waitForMails('gil@example.org')
   })
 
   test('the oldest account of a mailbox is notified before the accounts that used up its limit', async t => {
@@ -132,24 +135,24 @@ forEachEngine('the mail limit, on two web servers', engine => {
     const email = 'ivo+shopping@example.org'
     const owner = await signUp(t, email)
     for (let n = 0; n < 12; n++) await (await signUp(t, `ivo+${n}@example.org`)).changePassword()
-    await settle()
+    await waitForQueue()
     await owner.changePassword()
-    const id = await idOf(database, email)
-    assert.ok((await settle()).some(({ account_id }) => Number(account_id) === id))
+    const id = await getAccountIdByEmail(database, email)
+    assert.ok((await waitForQueue()).some(({ account_id }) => Number(account_id) === id))
     // With two servers, the first few mails of the queue compete for the free slots.
     await servers[1].stop()
     await skipHour()
-    await mailbox.to(email)
-    await settle()
+    await mailbox.waitForMails(email)
+    await waitForQueue()
     assert.equal(countMails('ivo+'), 6)
   })
 
   test('a mail that the limit has delayed for a day is given up with a warning', async t => {
     const rui = await signUp(t, 'rui@example.org')
     for (let n = 0; n < 4; n++) await rui.changePassword()
-    await settle()
+    await waitForQueue()
     await database.query(`update mails set due_at = 0, queued_at = queued_at - ${24 * HOUR_MS}`)
-    assert.deepEqual(await settle(), [])
+    assert.deepEqual(await waitForQueue(), [])
     assert.equal(countMails('rui'), 3)
     await eventually(() =>
       assert.match(servers.flatMap(({ logs }) => logs).join('\n'), /"level":40.*"reason":"rate limit".*given up/)

@@ -2,29 +2,29 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import {
   assertAddedOnce,
+  createTestDatabase,
   type Engine,
   eventually,
-  firstReleasesForm,
   forEachEngine,
-  freshDatabase,
-  patiently,
+  legacyAddForm,
   request,
+  scaledTimeout,
   signedIn,
   startServer,
-  tcpProxy
+  startTcpProxy
 } from '../helper.ts'
 
 /** What comes in place of an answer, from a proxy, a port or a network that is not what it should be. */
-const garbage: Record<string, (answer: Buffer) => Buffer> = {
-  'an answer cut short': answer => answer.subarray(0, answer.length >> 1),
-  'an answer twice': answer => Buffer.concat([answer, answer]),
+const corruptions: Record<string, (response: Buffer) => Buffer> = {
+  'an answer cut short': response => response.subarray(0, response.length >> 1),
+  'an answer twice': response => Buffer.concat([response, response]),
   'another protocol': () => Buffer.from('HTTP/1.1 400 Bad Request\r\nContent-Length: 0\r\n\r\n'),
-  zeros: answer => Buffer.alloc(answer.length),
-  ones: answer => Buffer.alloc(answer.length, 0xff)
+  zeros: response => Buffer.alloc(response.length),
+  ones: response => Buffer.alloc(response.length, 0xff)
 }
 
 /** The answer to something that has no rows. */
-const noRows: Record<Exclude<Engine, 'sqlite'>, Buffer> = {
+const emptyResults: Record<Exclude<Engine, 'sqlite'>, Buffer> = {
   mariadb: Buffer.from('0700000100000002000000', 'hex'),
   postgres: Buffer.from('I\0\0\0\x04Z\0\0\0\x05I', 'latin1')
 }
@@ -33,39 +33,39 @@ forEachEngine(
   'a database that sends what is no answer',
   engine => {
     assert.ok(engine !== 'sqlite')
-    const ways = { ...garbage, 'that it is done': () => noRows[engine] }
+    const cases = { ...corruptions, 'that it is done': () => emptyResults[engine] }
 
     test('ends no server, signs nobody out, and what is told as done is done, once', async t => {
-      const database = await freshDatabase(t, engine)
-      let spoil: ((answer: Buffer) => Buffer) | undefined
-      let every = 1
-      let seen = 0
-      const proxy = await tcpProxy(t, Number(new URL(database.url as string).port), undefined, answer =>
-        spoil && ++seen % every === 0 ? spoil(answer) : answer
+      const database = await createTestDatabase(t, engine)
+      let corrupt: ((response: Buffer) => Buffer) | undefined
+      let interval = 1
+      let responseCount = 0
+      const proxy = await startTcpProxy(t, Number(new URL(database.url as string).port), undefined, response =>
+        corrupt && ++responseCount % interval === 0 ? corrupt(response) : response
       )
       const server = await startServer(t, {
-        ...database.envThrough(proxy.port),
-        DB_REQUEST_MS: patiently(1000),
-        DB_STATEMENT_MS: patiently(300),
-        DB_CONNECT_MS: patiently(300)
+        ...database.envWithPort(proxy.port),
+        DB_REQUEST_MS: scaledTimeout(1000),
+        DB_STATEMENT_MS: scaledTimeout(300),
+        DB_CONNECT_MS: scaledTimeout(300)
       })
       const client = await signedIn(t, server)
       await client.addItem({ tipo: 'leite' })
       const added = ['leite']
-      for (const [title, way] of Object.entries(ways)) {
+      for (const [title, corruption] of Object.entries(cases)) {
         await client.get('/carrinho/')
-        const form = firstReleasesForm(client)
-        spoil = way
-        for (every of [1, 3]) {
-          const tipo = `${title} ${every}`
-          const operation = `${form.operation}${every}`
+        const form = legacyAddForm(client)
+        corrupt = corruption
+        for (interval of [1, 3]) {
+          const tipo = `${title} ${interval}`
+          const operation = `${form.operation}${interval}`
           const reply = await client.postRaw('/carrinho/', { ...form, product_type: tipo, operation })
           if (reply.status === 303) added.push(tipo)
           else assert.equal(reply.status, 503, `${tipo}: ${reply.headers.location ?? reply.text}`)
-          const look = await client.get('/carrinho/')
-          assert.ok(look.status === 200 || look.status === 503, `${tipo}: ${look.status} ${look.headers.location}`)
+          const page = await client.get('/carrinho/')
+          assert.ok(page.status === 200 || page.status === 503, `${tipo}: ${page.status} ${page.headers.location}`)
         }
-        spoil = undefined
+        corrupt = undefined
         assert.equal(server.process.exitCode, null, server.logs.slice(-5).join('\n'))
         await eventually(async () => assert.equal((await client.get('/carrinho/')).status, 200, title))
       }

@@ -1,20 +1,20 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { Dialect, Migrator } from '../../src/store/dialect.ts'
-import { knownMigrations, type Migration } from '../../src/store/migrations/files.ts'
+import { loadMigrations, type Migration } from '../../src/store/migrations/files.ts'
 import { migrate } from '../../src/store/migrations/migrate.ts'
-import { forEachEngine, freshDatabase } from '../helper.ts'
-import { open } from './legacy-tables.ts'
+import { createTestDatabase, forEachEngine } from '../helper.ts'
+import { openTestStore } from './legacy-tables.ts'
 
 /** Lays the schema with these steps alone, as the release did that had no others, and puts an account with an item into it. */
-async function layBy(steps: Migration[], { migrator }: Dialect): Promise<void> {
-  await migrator.exclusively(
+async function createSchemaFrom(migrations: Migration[], { migrator }: Dialect): Promise<void> {
+  await migrator.withMigrationLock(
     () => {},
     async run => {
       await run(
         'create table schema_migrations (version integer not null primary key, name varchar(100) not null, applied_at bigint not null, serves varchar(64) null)'
       )
-      for (const { version, name, serves, statements } of steps) {
+      for (const { version, name, serves, statements } of migrations) {
         for (const statement of statements) await run(statement)
         const text = serves === null ? 'null' : `'${serves}'`
         await run(`insert into schema_migrations values (${version}, '${name}', 1, ${text})`)
@@ -28,27 +28,29 @@ async function layBy(steps: Migration[], { migrator }: Dialect): Promise<void> {
 }
 
 /** The statements that `migrate` sends while it may change something. */
-async function sentBy(dialect: Dialect): Promise<string[]> {
+async function captureMigrateStatements(dialect: Dialect): Promise<string[]> {
   const sent: string[] = []
-  const exclusively: Migrator['exclusively'] = (say, db) =>
-    dialect.migrator.exclusively(say, run =>
-      db((sql, params) => {
+  const withMigrationLock: Migrator['withMigrationLock'] = (report, work) =>
+    dialect.migrator.withMigrationLock(report, run =>
+      work((sql, params) => {
         sent.push(sql)
         return run(sql, params)
       })
     )
-  await migrate({ ...dialect, migrator: { ...dialect.migrator, exclusively } })
+  await migrate({ ...dialect, migrator: { ...dialect.migrator, withMigrationLock } })
   return sent
 }
 
 forEachEngine('migrate, on tables that an earlier migrate made', engine => {
-  const known = knownMigrations(engine === 'mariadb' ? 'mysql' : engine)
-  for (const [at, { name }] of known.entries()) {
+  const known = loadMigrations(engine === 'mariadb' ? 'mysql' : engine)
+  for (const [index, { name }] of known.entries()) {
     test(`alters nothing but by its own steps after ${name}`, async t => {
-      const { dialect } = await open(t, await freshDatabase(t, engine, { migrate: false }))
-      await layBy(known.slice(0, at + 1), dialect)
-      const steps = known.slice(at + 1).flatMap(({ statements }) => statements)
-      const others = (await sentBy(dialect)).filter(sql => !steps.includes(sql) && !sql.includes('schema_migrations'))
+      const { dialect } = await openTestStore(t, await createTestDatabase(t, engine, { migrate: false }))
+      await createSchemaFrom(known.slice(0, index + 1), dialect)
+      const pendingStatements = known.slice(index + 1).flatMap(({ statements }) => statements)
+      const others = (await captureMigrateStatements(dialect)).filter(
+        sql => !pendingStatements.includes(sql) && !sql.includes('schema_migrations')
+      )
       assert.deepEqual(
         others.filter(sql => /^\s*(?:alter|create|drop)\b/i.test(sql)),
         []

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import {
-  cli,
+  createTestDatabase,
   type Engine,
   eventually,
   forEachEngine,
-  freshDatabase,
   request,
+  runCli,
   type Scope,
   signedIn,
   startServer,
@@ -17,15 +17,15 @@ forEachEngine(
   'carrinho migrate',
   engine => {
     test('is safe from several places at once, and again', async t => {
-      const database = await freshDatabase(t, engine, { migrate: false })
-      const results = await Promise.all([1, 2, 3, 4].map(() => cli(['migrate'], database.env)))
+      const database = await createTestDatabase(t, engine, { migrate: false })
+      const results = await Promise.all([1, 2, 3, 4].map(() => runCli(['migrate'], database.env)))
       for (const { code, stderr } of results) assert.equal(code, 0, stderr)
       const versions = await database.query('select version from schema_migrations')
       assert.ok(versions.length > 0)
       assert.equal(new Set(versions.map(row => row.version)).size, versions.length)
-      const again = await cli(['migrate'], database.env)
-      assert.equal(again.code, 0)
-      assert.doesNotMatch(again.stdout, /mended/, 'what it made itself is right')
+      const rerun = await runCli(['migrate'], database.env)
+      assert.equal(rerun.code, 0)
+      assert.doesNotMatch(rerun.stdout, /mended/, 'what it made itself is right')
       assert.deepEqual(await database.query('select version from schema_migrations'), versions)
       const server = await startServer(t, database.env)
       const client = await signedIn(t, server)
@@ -33,31 +33,31 @@ forEachEngine(
     })
 
     test('must have run: a server on an older schema is not ready and says why, until it has', async t => {
-      const database = await freshDatabase(t, engine, { migrate: false })
+      const database = await createTestDatabase(t, engine, { migrate: false })
       const server = await startServer(t, database.env, { waitFor: 'live' })
       await eventually(async () => {
         const ready = await request(`${server.url}/health/ready`)
         assert.equal(ready.status, 503)
         assert.match(ready.text, /schema/i)
       })
-      assert.equal((await cli(['migrate'], database.env)).code, 0)
+      assert.equal((await runCli(['migrate'], database.env)).code, 0)
       await eventually(async () => assert.equal((await request(`${server.url}/health/ready`)).status, 200))
     })
 
     test('without a database ends with an error, and without a secret in it', async t => {
-      const database = await freshDatabase(t, engine, { migrate: false })
+      const database = await createTestDatabase(t, engine, { migrate: false })
       const url = new URL(String(database.url))
       const { password } = url
       url.password = 'a-wrong-password'
-      const wrong = await cli(['migrate'], { DB_HOST: url.href })
-      assert.ok(wrong.code !== 0 && wrong.code !== null)
-      assert.ok(wrong.stderr.length > 0)
-      assert.ok(!`${wrong.stdout}${wrong.stderr}`.includes('a-wrong-password'))
+      const wrongPassword = await runCli(['migrate'], { DB_HOST: url.href })
+      assert.ok(wrongPassword.code !== 0 && wrongPassword.code !== null)
+      assert.ok(wrongPassword.stderr.length > 0)
+      assert.ok(!`${wrongPassword.stdout}${wrongPassword.stderr}`.includes('a-wrong-password'))
       url.password = password
       url.port = '1'
-      const nobody = await cli(['migrate'], { DB_HOST: url.href, DB_REQUEST_MS: '1000' })
-      assert.ok(nobody.code !== 0 && nobody.code !== null)
-      assert.ok(!`${nobody.stdout}${nobody.stderr}`.includes(password))
+      const unreachable = await runCli(['migrate'], { DB_HOST: url.href, DB_REQUEST_MS: '1000' })
+      assert.ok(unreachable.code !== 0 && unreachable.code !== null)
+      assert.ok(!`${unreachable.stdout}${unreachable.stderr}`.includes(password))
     })
   },
   ['mariadb', 'postgres']
@@ -67,9 +67,9 @@ forEachEngine(
   'a migration that finds another at work',
   engine => {
     test('says what it waits for, and outlives a lease whose clock was a day ahead', async t => {
-      const database = await freshDatabase(t, engine as Engine)
+      const database = await createTestDatabase(t, engine as Engine)
       const release = await holdLock(t, engine, database)
-      const waiting = cli(['migrate'], database.env)
+      const waiting = runCli(['migrate'], database.env)
       await release()
       const { code, stderr } = await waiting
       assert.equal(code, 0, stderr)

@@ -5,29 +5,29 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import {
-  addAcross,
-  childEnv,
+  addItemDuringShutdown,
+  buildChildEnv,
+  createTempFolder,
+  createTestDatabase,
   defer,
   type Env,
   eventually,
   forEachEngine,
   freePort,
-  freshDatabase,
+  killOnExit,
+  REPO_ROOT,
   request,
-  root,
   type Scope,
   signedIn,
   startServer,
-  tempFolder,
-  track,
-  withinMs
+  TIMEOUTS
 } from '../helper.ts'
 
 interface NpmStart {
   url: string
   process: ChildProcess
   /** All that npm and the server said so far. */
-  said(): string
+  output(): string
 }
 
 /** `npm start` with a process group of its own, as a shell or a service manager gives one. */
@@ -35,10 +35,10 @@ async function npmStart(t: Scope, env: Env, command = ['npm', 'start']): Promise
   const port = await freePort()
   const url = `http://127.0.0.1:${port}`
   const [file = '', ...args] = command
-  const child = track(
+  const child = killOnExit(
     spawn(file, args, {
-      cwd: root,
-      env: childEnv({ HOST: '127.0.0.1', TRUST_PROXY: '127.0.0.1', DRAIN_MS: '100', ...env, PORT: String(port) }),
+      cwd: REPO_ROOT,
+      env: buildChildEnv({ HOST: '127.0.0.1', TRUST_PROXY: '127.0.0.1', DRAIN_MS: '100', ...env, PORT: String(port) }),
       detached: true
     })
   )
@@ -49,54 +49,54 @@ async function npmStart(t: Scope, env: Env, command = ['npm', 'start']): Promise
       // Everyone in the group is gone.
     }
   })
-  let said = ''
+  let output = ''
   for (const stream of [child.stdout, child.stderr]) {
     stream?.setEncoding('utf8').on('data', (chunk: string) => {
-      said += chunk
+      output += chunk
     })
   }
-  const isReady = async () => assert.equal((await request(`${url}/health/ready`)).status, 200, said)
-  await eventually(isReady, { withinMs: withinMs.start })
-  return { url, process: child, said: () => said }
+  const assertReady = async () => assert.equal((await request(`${url}/health/ready`)).status, 200, output)
+  await eventually(assertReady, { timeoutMs: TIMEOUTS.start })
+  return { url, process: child, output: () => output }
 }
 
-const group = (signal: NodeJS.Signals) => (npm: NpmStart) => process.kill(-(npm.process.pid as number), signal)
+const signalGroup = (signal: NodeJS.Signals) => (npm: NpmStart) => process.kill(-(npm.process.pid as number), signal)
 
 /** util-linux's, which makes a real terminal; that of other systems takes other options. */
-const hasTerminal = spawnSync('script', ['--version'], { encoding: 'utf8' }).stdout?.includes('util-linux')
+const hasScriptCommand = spawnSync('script', ['--version'], { encoding: 'utf8' }).stdout?.includes('util-linux')
 
-const TERMINAL = ['script', '--quiet', '--return', '--flush', '--command', 'exec npm start', '/dev/null']
+const TERMINAL_COMMAND = ['script', '--quiet', '--return', '--flush', '--command', 'exec npm start', '/dev/null']
 
 forEachEngine(
   'npm start',
   engine => {
-    for (const { how, command, end, code } of [
-      { how: 'a signal to the whole process group, as Ctrl-C is', end: group('SIGINT'), code: 0 },
-      { how: "systemd's stop, which tells npm and the server", end: group('SIGTERM'), code: 0 },
-      { how: "docker's stop, which tells npm alone", end: (npm: NpmStart) => npm.process.kill('SIGTERM'), code: 0 },
-      { how: 'the end of a session, which tells everyone', end: group('SIGHUP'), code: null },
+    for (const { trigger, command, end, code } of [
+      { trigger: 'a signal to the whole process group, as Ctrl-C is', end: signalGroup('SIGINT'), code: 0 },
+      { trigger: "systemd's stop, which tells npm and the server", end: signalGroup('SIGTERM'), code: 0 },
+      { trigger: "docker's stop, which tells npm alone", end: (npm: NpmStart) => npm.process.kill('SIGTERM'), code: 0 },
+      { trigger: 'the end of a session, which tells everyone', end: signalGroup('SIGHUP'), code: null },
       {
-        how: 'Ctrl-C on a terminal',
-        command: TERMINAL,
+        trigger: 'Ctrl-C on a terminal',
+        command: TERMINAL_COMMAND,
         end: (npm: NpmStart) => npm.process.stdin?.write('\x03'),
         code: 0
       },
       // `code` is that of what showed the terminal, which is killed.
       {
-        how: 'a terminal that is closed',
-        command: TERMINAL,
+        trigger: 'a terminal that is closed',
+        command: TERMINAL_COMMAND,
         end: (npm: NpmStart) => npm.process.kill('SIGKILL'),
         code: null
       }
     ]) {
-      const skip = command && !hasTerminal ? 'there is no script of util-linux to make a terminal with' : false
-      test(`finishes what is in flight at ${how}`, { skip }, async t => {
-        const { env } = await freshDatabase(t, engine)
+      const skip = command && !hasScriptCommand ? 'there is no script of util-linux to make a terminal with' : false
+      test(`finishes what is in flight at ${trigger}`, { skip }, async t => {
+        const { env } = await createTestDatabase(t, engine)
         const npm = await npmStart(t, env, command)
         const ended = once(npm.process, 'exit')
         const client = await signedIn(t, npm)
-        assert.equal(await addAcross(client, npm.url, () => end(npm)), 303, npm.said())
-        assert.equal((await ended)[0], code, npm.said())
+        assert.equal(await addItemDuringShutdown(client, npm.url, () => end(npm)), 303, npm.output())
+        assert.equal((await ended)[0], code, npm.output())
         const next = await startServer(t, env)
         client.moveTo(next)
         assert.deepEqual(
@@ -112,18 +112,18 @@ forEachEngine(
 const hasBash = spawnSync('bash', ['--version']).status === 0
 
 test('npm start serves in a shell that has no exec, like cmd.exe', { skip: !hasBash && 'no bash' }, async t => {
-  const shell = join(await tempFolder(t), 'shell')
+  const shell = join(await createTempFolder(t), 'shell')
   writeFileSync(shell, '#!/usr/bin/env bash\nenable -n exec\neval "$2"\n', { mode: 0o755 })
-  const { env } = await freshDatabase(t, 'sqlite')
+  const { env } = await createTestDatabase(t, 'sqlite')
   const npm = await npmStart(t, env, ['npm', 'start', `--script-shell=${shell}`])
-  await eventually(() => assert.match(npm.said(), /carrinho listens on/))
+  await eventually(() => assert.match(npm.output(), /carrinho listens on/))
 })
 
 test('npm start exits with 2 and one message for an invalid configuration', async t => {
-  const { env } = await freshDatabase(t, 'sqlite')
+  const { env } = await createTestDatabase(t, 'sqlite')
   const { status, stderr } = spawnSync('npm', ['start'], {
-    cwd: root,
-    env: childEnv({ ...env, PORT: 'none' }),
+    cwd: REPO_ROOT,
+    env: buildChildEnv({ ...env, PORT: 'none' }),
     encoding: 'utf8'
   })
   assert.equal(status, 2, stderr)

@@ -2,33 +2,37 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import pg from 'pg'
 import {
-  additionForm,
+  addItemForm,
   assertAddedOnce,
-  assertKept,
+  assertFormPreserved,
   Client,
+  createTestDatabase,
   eventually,
   forEachEngine,
-  freshDatabase,
-  patiently,
-  type Reply,
   request,
   type Scope,
+  scaledTimeout,
   signedIn,
   startServer,
+  startTcpProxy,
   type TestDatabase,
-  tcpProxy,
+  type TestResponse,
   visibleText
 } from '../helper.ts'
 
-const quick = { DB_CONNECT_MS: patiently(700), DB_STATEMENT_MS: patiently(1000), DB_REQUEST_MS: patiently(2500) }
+const shortTimeouts = {
+  DB_CONNECT_MS: scaledTimeout(700),
+  DB_STATEMENT_MS: scaledTimeout(1000),
+  DB_REQUEST_MS: scaledTimeout(2500)
+}
 
 async function behindProxy(t: Scope, database: TestDatabase) {
   assert.ok(database.url)
-  const proxy = await tcpProxy(t, Number(new URL(database.url).port))
-  return { proxy, env: { ...database.envThrough(proxy.port), ...quick } }
+  const proxy = await startTcpProxy(t, Number(new URL(database.url).port))
+  return { proxy, env: { ...database.envWithPort(proxy.port), ...shortTimeouts } }
 }
 
-function assertUnavailable(reply: Reply) {
+function assertUnavailable(reply: TestResponse) {
   assert.equal(reply.status, 503)
   assert.ok(Number(reply.headers['retry-after']) > 0, 'it says when to try again')
 }
@@ -37,10 +41,10 @@ forEachEngine(
   'without its database',
   engine => {
     test('a server starts, is live, is not ready and says why; it recovers by itself', async t => {
-      const database = await freshDatabase(t, engine)
+      const database = await createTestDatabase(t, engine)
       const { proxy, env } = await behindProxy(t, database)
-      const before = await startServer(t, database.env)
-      const client = await signedIn(t, before)
+      const directServer = await startServer(t, database.env)
+      const client = await signedIn(t, directServer)
       await proxy.cut()
 
       const server = await startServer(t, env, { waitFor: 'live' })
@@ -52,9 +56,9 @@ forEachEngine(
       assertUnavailable(page)
       assert.match(page.headers['content-type'] ?? '', /text\/html/)
       assert.match(page.text, /http-equiv="refresh"/, 'the page retries without scripts')
-      const answer = await client.getJson('/carrinho/')
-      assertUnavailable(answer)
-      assert.equal((answer.json() as { error: string }).error, 'database_unavailable')
+      const jsonResponse = await client.getJson('/carrinho/')
+      assertUnavailable(jsonResponse)
+      assert.equal((jsonResponse.json() as { error: string }).error, 'database_unavailable')
       const whoami = await request(`${server.url}/whoami`)
       assert.equal(whoami.status, 200, 'who it is it knows without a database')
       assert.equal((whoami.json() as { server: string }).server, server.name)
@@ -65,20 +69,20 @@ forEachEngine(
     })
 
     test('an outage is never "not signed in", and nothing acknowledged is lost', async t => {
-      const database = await freshDatabase(t, engine)
+      const database = await createTestDatabase(t, engine)
       const { proxy, env } = await behindProxy(t, database)
       const server = await startServer(t, env)
       const client = await signedIn(t, server)
       await client.addItem({ tipo: 'Before' })
       await client.get('/carrinho/')
-      const form = additionForm(client, { tipo: 'Typed during the outage' })
+      const form = addItemForm(client, { tipo: 'Typed during the outage' })
 
       await proxy.cut()
       assertUnavailable(await client.get('/carrinho/'))
       assert.equal((await request(`${server.url}/health/live`)).status, 200)
-      const refused = await client.postRaw('/carrinho/', form)
-      assertUnavailable(refused)
-      const kept = assertKept(client, form)
+      const rejected = await client.postRaw('/carrinho/', form)
+      assertUnavailable(rejected)
+      const resubmittedForm = assertFormPreserved(client, form)
       const login = new Client(t, server)
       await login.get('/login')
       const attempt = await login.post('/login', { ...client.account })
@@ -87,46 +91,46 @@ forEachEngine(
 
       await proxy.restore()
       await eventually(async () => assert.equal((await client.get('/carrinho/')).status, 200))
-      assert.equal((await client.postRaw('/carrinho/', kept)).status, 303)
-      assert.equal((await client.postRaw('/carrinho/', kept)).status, 303)
+      assert.equal((await client.postRaw('/carrinho/', resubmittedForm)).status, 303)
+      assert.equal((await client.postRaw('/carrinho/', resubmittedForm)).status, 303)
       assert.deepEqual((await client.items()).map(item => item.tipo).sort(), ['Before', 'Typed during the outage'])
     })
 
     test('a short outage leaves it ready, a long one does not', async t => {
-      const database = await freshDatabase(t, engine)
+      const database = await createTestDatabase(t, engine)
       const { proxy, env } = await behindProxy(t, database)
-      const patient = await startServer(t, { ...env, READY_GRACE_MS: '600000' })
+      const lenient = await startServer(t, { ...env, READY_GRACE_MS: '600000' })
       const strict = await startServer(t, { ...env, READY_GRACE_MS: '300' })
       await proxy.cut()
       await eventually(async () => assert.equal((await request(`${strict.url}/health/ready`)).status, 503))
-      assert.equal((await request(`${patient.url}/health/ready`)).status, 200)
+      assert.equal((await request(`${lenient.url}/health/ready`)).status, 200)
       assert.equal((await request(`${strict.url}/health/live`)).status, 200)
       await proxy.restore()
       await eventually(async () => assert.equal((await request(`${strict.url}/health/ready`)).status, 200))
     })
 
     test('a database that says nothing more gets an answer within the deadline, and health checks do not wait for it', async t => {
-      const database = await freshDatabase(t, engine)
+      const database = await createTestDatabase(t, engine)
       const { proxy, env } = await behindProxy(t, database)
       const server = await startServer(t, env)
       const client = await signedIn(t, server)
       await client.addItem({ tipo: 'Before' })
       await client.get('/carrinho/')
       proxy.freeze()
-      const answered: string[] = []
-      const ask = async (what: string, reply: Promise<Reply>) => {
+      const completionOrder: string[] = []
+      const recordCompletion = async (kind: string, reply: Promise<TestResponse>) => {
         const { status } = await reply
-        answered.push(what)
+        completionOrder.push(kind)
         return status
       }
       const pages = [client.get('/carrinho/'), client.getJson('/carrinho/'), client.get('/conta')]
       await Promise.all([
-        ...pages.map(page => ask('page', page)),
-        ask('health', request(`${server.url}/health/ready`)),
-        ask('health', request(`${server.url}/health/live`))
+        ...pages.map(page => recordCompletion('page', page)),
+        recordCompletion('health', request(`${server.url}/health/ready`)),
+        recordCompletion('health', request(`${server.url}/health/live`))
       ])
       for (const reply of pages) assertUnavailable(await reply)
-      assert.deepEqual(answered.slice(0, 2), ['health', 'health'])
+      assert.deepEqual(completionOrder.slice(0, 2), ['health', 'health'])
       await proxy.restore()
       await eventually(async () => assert.equal((await client.get('/carrinho/')).status, 200))
       assert.deepEqual(
@@ -136,7 +140,7 @@ forEachEngine(
     })
 
     test('connections that died while idle are replaced without anyone noticing', async t => {
-      const database = await freshDatabase(t, engine)
+      const database = await createTestDatabase(t, engine)
       const { proxy, env } = await behindProxy(t, database)
       const server = await startServer(t, env)
       const client = await signedIn(t, server)
@@ -152,20 +156,20 @@ forEachEngine(
     })
 
     test('when the answer to a write is lost, it is settled under its key: added once', async t => {
-      const database = await freshDatabase(t, engine)
+      const database = await createTestDatabase(t, engine)
       assert.ok(database.url)
       let marker: string | undefined
       let lost = 0
-      const proxy = await tcpProxy(t, Number(new URL(database.url).port), chunk => {
+      const proxy = await startTcpProxy(t, Number(new URL(database.url).port), chunk => {
         if (!marker || !chunk.includes(marker)) return undefined
         marker = undefined
         lost += 1
         return 'lose'
       })
       const server = await startServer(t, {
-        ...database.envThrough(proxy.port),
-        ...quick,
-        DB_REQUEST_MS: patiently(8000)
+        ...database.envWithPort(proxy.port),
+        ...shortTimeouts,
+        DB_REQUEST_MS: scaledTimeout(8000)
       })
       const client = await signedIn(t, server)
       for (let round = 1; round <= 8; round++) {
@@ -174,9 +178,9 @@ forEachEngine(
         const reply = await client.addItem({ tipo: marker })
         assert.equal(reply.status, 303, `round ${round}`)
         await eventually(() => {
-          const mine = server.logs.filter(line => line.includes(String(reply.headers['x-request-id'])))
-          const told = mine.map(line => (JSON.parse(line) as { msg: string }).msg)
-          assert.deepEqual(told, ['connection discarded', 'running again', 'an unknown commit is resolved'])
+          const requestLogs = server.logs.filter(line => line.includes(String(reply.headers['x-request-id'])))
+          const messages = requestLogs.map(line => (JSON.parse(line) as { msg: string }).msg)
+          assert.deepEqual(messages, ['connection discarded', 'running again', 'an unknown commit is resolved'])
         })
       }
       assert.equal(lost, 8, 'each answer was really lost')
@@ -188,7 +192,7 @@ forEachEngine(
     })
 
     test('the 503 page is whole: it needs no database', async t => {
-      const database = await freshDatabase(t, engine)
+      const database = await createTestDatabase(t, engine)
       const { proxy, env } = await behindProxy(t, database)
       const server = await startServer(t, env)
       const client = await signedIn(t, server)
@@ -211,7 +215,7 @@ forEachEngine(
   'behind a pgpool that has just lost the primary',
   engine => {
     test('an add that gets an error of its own (XX000) runs again, and is on the list once', async t => {
-      const database = await freshDatabase(t, engine)
+      const database = await createTestDatabase(t, engine)
       assert.ok(database.url)
       const server = await startServer(t, { ...database.env })
       const client = await signedIn(t, server)

@@ -3,53 +3,57 @@ import { readdir, rename, symlink } from 'node:fs/promises'
 import { join } from 'node:path'
 import { describe, test } from 'node:test'
 import {
+  ApiClient,
   assertProblem,
   type Client,
-  cli,
+  createApiToken,
+  createPhoto,
+  createTempFolder,
+  createTestDatabase,
   eventually,
+  findPicturePaths,
   forEachEngine,
-  freshDatabase,
   hangFolder,
-  itemIn,
-  ofPhone,
-  Program,
-  photo,
-  photosOn,
+  mountSmallDisk,
+  PHONE_PHOTO_SIZE,
+  parseItemResponse,
   request,
-  sendPhoto,
+  runCli,
   signedIn,
   skipUnlessInCi,
   skipWithoutFuse,
   skipWithoutMount,
-  smallDisk,
   startServer,
+  submitPictureForm,
   type TestDatabase,
   type TestServer,
-  tempFolder,
-  tokenFor,
   visibleText
 } from '../helper.ts'
 
 /** Somebody whose one item has a picture. */
-async function withPicture(t: Parameters<typeof signedIn>[0], server: TestServer) {
+async function createUserWithPicture(t: Parameters<typeof signedIn>[0], server: TestServer) {
   const client = await signedIn(t, server)
   await client.addItem({ tipo: 'iogurte' })
   const id = Number((await client.items())[0]?.id)
   const page = `/carrinho/artigo/${id}/fotografias`
-  assert.equal((await sendPhoto(client, id, await photo())).status, 303)
-  const [path = ''] = photosOn((await client.get(page)).text)
+  assert.equal((await submitPictureForm(client, id, await createPhoto())).status, 303)
+  const [path = ''] = findPicturePaths((await client.get(page)).text)
   assert.equal((await client.get(path)).status, 200)
   return { client, id, page, path }
 }
 
 /** A program of theirs, with one more item that has a picture. */
-async function programWithPicture(server: TestServer, database: TestDatabase, client: { account: { email: string } }) {
-  const program = new Program(server, await tokenFor({ database }, client.account.email, 'write'))
-  const { id } = itemIn(await program.post('/lists/first/items', { name: 'mel' }))
+async function createApiClientWithItem(
+  server: TestServer,
+  database: TestDatabase,
+  client: { account: { email: string } }
+) {
+  const apiClient = new ApiClient(server, await createApiToken({ database }, client.account.email, 'write'))
+  const { id } = parseItemResponse(await apiClient.post('/lists/first/items', { name: 'mel' }))
   const path = `/lists/first/items/${id}/pictures`
   const send = (raw: Buffer, key: string) =>
-    program.post(path, undefined, { raw, headers: { 'content-type': 'image/jpeg', 'idempotency-key': key } })
-  return { program, path, send }
+    apiClient.post(path, undefined, { raw, headers: { 'content-type': 'image/jpeg', 'idempotency-key': key } })
+  return { apiClient, path, send }
 }
 
 async function assertListWorks(server: TestServer, client: Client, type: string): Promise<void> {
@@ -61,58 +65,61 @@ async function assertListWorks(server: TestServer, client: Client, type: string)
 
 describe('a folder of pictures that hangs', { skip: skipUnlessInCi(skipWithoutFuse()) ?? false }, () => {
   test('stops pictures alone, which say so, and are back with it', async t => {
-    const folder = await tempFolder(t)
-    const database = await freshDatabase(t, 'sqlite')
+    const folder = await createTempFolder(t)
+    const database = await createTestDatabase(t, 'sqlite')
     const server = await startServer(t, { ...database.env, FILES_DIR: folder })
-    const { client, id, page, path } = await withPicture(t, server)
-    const { program, send, path: pictures } = await programWithPicture(server, database, client)
-    const sent = await photo(ofPhone)
-    const first = await send(sent, 'first')
+    const { client, id, page, path } = await createUserWithPicture(t, server)
+    const { apiClient, send, path: pictures } = await createApiClientWithItem(server, database, client)
+    const jpeg = await createPhoto(PHONE_PHOTO_SIZE)
+    const first = await send(jpeg, 'first')
     const { url } = first.json() as { url: string }
     const hanging = await hangFolder(t, folder)
 
     // As many as there are threads that file access and password hashes would share.
-    const looks = await Promise.all(Array.from({ length: 12 }, () => client.get(path)))
-    for (const look of looks) assert.equal(look.status, 503)
-    assert.match(visibleText(looks[0]?.text ?? ''), /A lista funciona sem elas/)
-    const [, again] = await Promise.all([
+    const responses = await Promise.all(Array.from({ length: 12 }, () => client.get(path)))
+    for (const response of responses) assert.equal(response.status, 503)
+    assert.match(visibleText(responses[0]?.text ?? ''), /A lista funciona sem elas/)
+    const [, listResult] = await Promise.all([
       client.get(path),
       signedIn(t, server).then(other => assertListWorks(server, other, 'pão'))
     ])
-    assert.equal(again, undefined)
+    assert.equal(listResult, undefined)
     await assertListWorks(server, client, 'leite')
     assert.match((await client.get(page)).text, /não estão disponíveis agora/)
-    const refused = await sendPhoto(client, id, await photo())
-    assert.equal(refused.status, 503)
-    assert.match(refused.text, /id="e-fotografia">As fotografias não estão disponíveis/)
-    const away = [await program.get(url.replace('/api/v1', '')), await send(await photo(ofPhone), 'second')]
-    for (const reply of away) {
+    const rejected = await submitPictureForm(client, id, await createPhoto())
+    assert.equal(rejected.status, 503)
+    assert.match(rejected.text, /id="e-fotografia">As fotografias não estão disponíveis/)
+    const apiResponses = [
+      await apiClient.get(url.replace('/api/v1', '')),
+      await send(await createPhoto(PHONE_PHOTO_SIZE), 'second')
+    ]
+    for (const reply of apiResponses) {
       assertProblem(reply, 503, 'pictures_away')
       assert.equal(reply.headers['retry-after'], '5')
     }
     // What was done with a key is known without the folder, and so is what an item has.
-    const repeated = await send(sent, 'first')
+    const repeated = await send(jpeg, 'first')
     assert.deepEqual([repeated.status, repeated.json()], [first.status, first.json()])
-    assert.equal((await program.get(pictures)).status, 200)
+    assert.equal((await apiClient.get(pictures)).status, 200)
 
     // Its server is dead, and whoever looks is told at once.
-    await hanging.die()
+    await hanging.killServer()
     assert.equal((await client.get(path)).status, 503)
     await assertListWorks(server, client, 'sal')
 
-    hanging.heal()
+    hanging.unmount()
     await eventually(async () => assert.equal((await client.get(path)).status, 200))
     assert.doesNotMatch((await client.get(page)).text, /não estão disponíveis agora/)
-    assert.equal((await sendPhoto(client, id, await photo())).status, 303)
-    assert.equal(photosOn((await client.get(page)).text).length, 2)
-    assert.equal((await send(await photo(ofPhone), 'second')).status, 201)
-    assert.equal((await program.get(url.replace('/api/v1', ''))).status, 200)
+    assert.equal((await submitPictureForm(client, id, await createPhoto())).status, 303)
+    assert.equal(findPicturePaths((await client.get(page)).text).length, 2)
+    assert.equal((await send(await createPhoto(PHONE_PHOTO_SIZE), 'second')).status, 201)
+    assert.equal((await apiClient.get(url.replace('/api/v1', ''))).status, 200)
     assert.equal(await server.stop(), 0)
   })
 
   test('does not keep a server from starting, nor from ending', async t => {
-    const folder = await tempFolder(t)
-    const database = await freshDatabase(t, 'sqlite')
+    const folder = await createTempFolder(t)
+    const database = await createTestDatabase(t, 'sqlite')
     await hangFolder(t, folder)
     const server = await startServer(t, { ...database.env, FILES_DIR: folder })
     const client = await signedIn(t, server)
@@ -123,54 +130,54 @@ describe('a folder of pictures that hangs', { skip: skipUnlessInCi(skipWithoutFu
 
 describe('a volume of pictures that is no longer mounted', () => {
   test('keeps nothing in the empty folder in its place, and loses nothing', async t => {
-    const [volume, empty, place] = await Promise.all([tempFolder(t), tempFolder(t), tempFolder(t)])
-    const FILES_DIR = join(place, 'mounted')
-    const becomes = async (folder: string) => {
+    const [volume, empty, parent] = await Promise.all([createTempFolder(t), createTempFolder(t), createTempFolder(t)])
+    const FILES_DIR = join(parent, 'mounted')
+    const mountAs = async (folder: string) => {
       await symlink(folder, `${FILES_DIR}.next`)
       await rename(`${FILES_DIR}.next`, FILES_DIR)
     }
-    await becomes(volume)
-    const database = await freshDatabase(t, 'sqlite')
+    await mountAs(volume)
+    const database = await createTestDatabase(t, 'sqlite')
     const server = await startServer(t, { ...database.env, FILES_DIR, FILES_MS: '60000' })
-    const { client, id, page, path } = await withPicture(t, server)
-    const { program, send } = await programWithPicture(server, database, client)
-    const { url } = (await send(await photo(ofPhone), 'first')).json() as { url: string }
+    const { client, id, page, path } = await createUserWithPicture(t, server)
+    const { apiClient, send } = await createApiClientWithItem(server, database, client)
+    const { url } = (await send(await createPhoto(PHONE_PHOTO_SIZE), 'first')).json() as { url: string }
 
-    await becomes(empty)
-    assert.equal((await sendPhoto(client, id, await photo())).status, 503)
-    assertProblem(await send(await photo(ofPhone), 'second'), 503, 'pictures_away')
+    await mountAs(empty)
+    assert.equal((await submitPictureForm(client, id, await createPhoto())).status, 503)
+    assertProblem(await send(await createPhoto(PHONE_PHOTO_SIZE), 'second'), 503, 'pictures_away')
     assert.equal((await client.get(path)).status, 503)
-    assertProblem(await program.get(url.replace('/api/v1', '')), 503, 'pictures_away')
+    assertProblem(await apiClient.get(url.replace('/api/v1', '')), 503, 'pictures_away')
     await assertListWorks(server, client, 'pão')
     assert.deepEqual(await readdir(empty), [])
 
-    await becomes(volume)
+    await mountAs(volume)
     await eventually(async () => assert.equal((await client.get(path)).status, 200))
-    assert.equal((await send(await photo(ofPhone), 'second')).status, 201)
-    assert.equal(photosOn((await client.get(page)).text).length, 1)
+    assert.equal((await send(await createPhoto(PHONE_PHOTO_SIZE), 'second')).status, 201)
+    assert.equal(findPicturePaths((await client.get(page)).text).length, 1)
   })
 })
 
 describe('a folder of pictures without room', { skip: skipUnlessInCi(skipWithoutMount()) ?? false }, () => {
   test('keeps what it has, and says at the field that there is no more', async t => {
-    const disk = await smallDisk(t, 2048)
-    const database = await freshDatabase(t, 'sqlite')
+    const disk = await mountSmallDisk(t, 2048)
+    const database = await createTestDatabase(t, 'sqlite')
     const server = await startServer(t, { ...database.env, FILES_DIR: disk.folder, FILES_MS: '60000' })
-    const { client, id, page, path } = await withPicture(t, server)
-    const { send } = await programWithPicture(server, database, client)
+    const { client, id, page, path } = await createUserWithPicture(t, server)
+    const { send } = await createApiClientWithItem(server, database, client)
     disk.fill()
-    const refused = await sendPhoto(client, id, await photo())
-    assert.equal(refused.status, 503)
-    assert.match(refused.text, /id="e-fotografia">Não há espaço/)
-    const sent = await photo()
-    assertProblem(await send(sent, 'key'), 503, 'storage_full')
-    assert.deepEqual(photosOn((await client.get(page)).text), [path])
+    const rejected = await submitPictureForm(client, id, await createPhoto())
+    assert.equal(rejected.status, 503)
+    assert.match(rejected.text, /id="e-fotografia">Não há espaço/)
+    const jpeg = await createPhoto()
+    assertProblem(await send(jpeg, 'key'), 503, 'storage_full')
+    assert.deepEqual(findPicturePaths((await client.get(page)).text), [path])
     assert.equal((await client.get(path)).status, 200)
     await assertListWorks(server, client, 'pão')
     disk.free()
-    assert.equal((await send(sent, 'key')).status, 201)
-    assert.equal((await sendPhoto(client, id, await photo())).status, 303)
-    assert.equal(photosOn((await client.get(page)).text).length, 2)
+    assert.equal((await send(jpeg, 'key')).status, 201)
+    assert.equal((await submitPictureForm(client, id, await createPhoto())).status, 303)
+    assert.equal(findPicturePaths((await client.get(page)).text).length, 2)
   })
 })
 
@@ -178,26 +185,28 @@ forEachEngine(
   'pictures on two web servers',
   engine => {
     test('are there on the other one at once, and after a SIGKILL', async t => {
-      const FILES_DIR = await tempFolder(t)
-      const database = await freshDatabase(t, engine)
-      const [one, two] = await Promise.all(
+      const FILES_DIR = await createTempFolder(t)
+      const database = await createTestDatabase(t, engine)
+      const [firstServer, secondServer] = await Promise.all(
         [1, 2].map(() => startServer(t, { ...database.env, FILES_DIR, FILES_MS: '60000' }))
       )
-      assert.ok(one && two)
-      const { client, page, path } = await withPicture(t, one)
-      const here = (await client.get(path)).body
-      await one.kill()
-      client.moveTo(two)
-      const program = new Program(two, await tokenFor({ database }, client.account.email))
-      const elsewhere = await program.get(`/lists/first/items/${page.split('/')[3]}/pictures/${path.slice(-64)}`)
-      assert.deepEqual(elsewhere.body, here)
-      assert.deepEqual(photosOn((await client.get(page)).text), [path])
-      assert.deepEqual((await client.get(path)).body, here)
+      assert.ok(firstServer && secondServer)
+      const { client, page, path } = await createUserWithPicture(t, firstServer)
+      const original = (await client.get(path)).body
+      await firstServer.kill()
+      client.moveTo(secondServer)
+      const apiClient = new ApiClient(secondServer, await createApiToken({ database }, client.account.email))
+      const fromOtherServer = await apiClient.get(
+        `/lists/first/items/${page.split('/')[3]}/pictures/${path.slice(-64)}`
+      )
+      assert.deepEqual(fromOtherServer.body, original)
+      assert.deepEqual(findPicturePaths((await client.get(page)).text), [path])
+      assert.deepEqual((await client.get(path)).body, original)
     })
 
     test('start and leave at any moment, and never take each other for one with another folder', async t => {
-      const FILES_DIR = await tempFolder(t)
-      const database = await freshDatabase(t, engine)
+      const FILES_DIR = await createTempFolder(t)
+      const database = await createTestDatabase(t, engine)
       const env = { ...database.env, FILES_DIR, FILES_MS: '60000' }
       for (let round = 0; round < 3; round++) {
         const first = await startServer(t, env)
@@ -208,36 +217,39 @@ forEachEngine(
     })
 
     test('start after a server that stopped while the database could not delete its row', async t => {
-      const FILES_DIR = await tempFolder(t)
-      const database = await freshDatabase(t, engine)
+      const FILES_DIR = await createTempFolder(t)
+      const database = await createTestDatabase(t, engine)
       const env = { ...database.env, FILES_DIR, FILES_MS: '60000' }
       const first = await startServer(t, env)
       await database.query('alter table file_folders rename to away')
       assert.equal(await first.stop(), 0)
       await database.query('alter table away rename to file_folders')
-      await withPicture(t, await startServer(t, env))
+      await createUserWithPicture(t, await startServer(t, env))
       assert.equal((await readdir(join(FILES_DIR, '.servers'))).length, 2)
     })
 
     test('start beside a row without a mark, which an older release or a restored backup left', async t => {
-      const database = await freshDatabase(t, engine)
+      const database = await createTestDatabase(t, engine)
       await database.query(
         `insert into file_folders (id, name, unseen, seen_at) values ('x', 'web03', '', ${Date.now() - 18_000})`
       )
-      await withPicture(t, await startServer(t, { ...database.env, FILES_DIR: await tempFolder(t), FILES_MS: '60000' }))
-      assert.doesNotMatch((await cli(['status'], database.env)).stdout, /web03/)
+      await createUserWithPicture(
+        t,
+        await startServer(t, { ...database.env, FILES_DIR: await createTempFolder(t), FILES_MS: '60000' })
+      )
+      assert.doesNotMatch((await runCli(['status'], database.env)).stdout, /web03/)
     })
 
     test('have to be in one folder: a server with another is refused at its start, and `status` tells', async t => {
-      const database = await freshDatabase(t, engine)
-      const folders = [await tempFolder(t), await tempFolder(t)] as const
+      const database = await createTestDatabase(t, engine)
+      const folders = [await createTempFolder(t), await createTempFolder(t)] as const
       await startServer(t, { ...database.env, FILES_DIR: folders[0], SERVER_NAME: 'web01' })
       const other = await startServer(
         t,
         { ...database.env, FILES_DIR: folders[1], SERVER_NAME: 'web02' },
         { waitFor: 'none' }
       )
-      assert.equal(await other.ended, 2)
+      assert.equal(await other.exited, 2)
       assert.equal(other.logs.filter(line => line.startsWith('FILES_DIR: ')).length, 1, other.logs.join('\n'))
       assert.match(other.logs.join('\n'), /is not the folder that web01 keeps pictures in/)
       // One that runs all the same, with a folder of its own, and so has not left its mark in this one.
@@ -245,14 +257,14 @@ forEachEngine(
         `insert into file_folders (id, name, unseen, seen_at) values ('x', 'web03', 'web01', ${Date.now() + 3_600_000})`
       )
       await eventually(async () => {
-        const { stdout } = await cli(['status'], database.env)
+        const { stdout } = await runCli(['status'], database.env)
         assert.match(stdout, /pictures: web01 has not the folder of web03: FILES_DIR has to be the same/)
         assert.match(stdout, /pictures: web03 has not the folder of web01/)
       })
     })
 
     test('are not there without a folder, and the site says so', async t => {
-      const database = await freshDatabase(t, engine)
+      const database = await createTestDatabase(t, engine)
       const server = await startServer(t, database.env)
       const client = await signedIn(t, server)
       await client.addItem({ tipo: 'pão' })
@@ -261,13 +273,13 @@ forEachEngine(
       const page = await client.get(`/carrinho/artigo/${id}/fotografias`)
       assert.match(page.text, /As fotografias estão desligadas neste site/)
       assert.doesNotMatch(page.text, /type="file"/)
-      assert.equal((await sendPhoto(client, Number(id), await photo())).status, 503)
-      const program = new Program(server, await tokenFor({ database }, client.account.email, 'write'))
+      assert.equal((await submitPictureForm(client, Number(id), await createPhoto())).status, 503)
+      const apiClient = new ApiClient(server, await createApiToken({ database }, client.account.email, 'write'))
       const path = `/lists/first/items/${id}/pictures`
       const headers = { 'content-type': 'image/jpeg' }
-      assertProblem(await program.post(path, undefined, { raw: await photo(), headers }), 503, 'pictures_off')
-      assert.deepEqual((await program.get(path)).json(), { version: 1, pictures: [] })
-      assert.match((await cli(['status'], database.env)).stdout, /pictures: no server keeps any/)
+      assertProblem(await apiClient.post(path, undefined, { raw: await createPhoto(), headers }), 503, 'pictures_off')
+      assert.deepEqual((await apiClient.get(path)).json(), { version: 1, pictures: [] })
+      assert.match((await runCli(['status'], database.env)).stdout, /pictures: no server keeps any/)
     })
   },
   ['mariadb', 'postgres']
@@ -275,18 +287,18 @@ forEachEngine(
 
 describe('FILES_DIR', () => {
   test('that is not there, or is a file, ends the start with 2 and one line', async t => {
-    const folder = await tempFolder(t)
-    const database = await freshDatabase(t, 'sqlite')
+    const folder = await createTempFolder(t)
+    const database = await createTestDatabase(t, 'sqlite')
     for (const path of [join(folder, 'none'), '/dev/null']) {
       const server = await startServer(t, { ...database.env, FILES_DIR: path }, { waitFor: 'none' })
-      assert.equal(await server.ended, 2)
+      assert.equal(await server.exited, 2)
       assert.match(server.logs.join('\n'), new RegExp(`^FILES_DIR: cannot write into ${path}`, 'm'))
     }
   })
 
   test('beside a server database is an absolute path', async () => {
     const env = { DB_HOST: 'mysql://u:p@127.0.0.1/x', SESSION_SECRET: 'a-secret-of-many-letters', FILES_DIR: 'files' }
-    const { code, stderr } = await cli(['serve'], env)
+    const { code, stderr } = await runCli(['serve'], env)
     assert.equal(code, 2)
     assert.match(stderr, /^FILES_DIR: got "files", expects an absolute path/)
   })

@@ -5,11 +5,11 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import { promisify } from 'node:util'
-import { powerCut } from '../helper/power-cut.ts'
-import { assertAddedOnce, firstReleasesForm, forEachEngine, signedIn, startServer } from '../helper.ts'
+import { createPowerCutSimulator } from '../helper/power-cut.ts'
+import { assertAddedOnce, forEachEngine, legacyAddForm, signedIn, startServer } from '../helper.ts'
 
 /** Inserts ten rows, each a commit of its own, and then dies. */
-const WRITER = `
+const WRITER_SCRIPT = `
   const { DatabaseSync } = require('@photostructure/sqlite')
   const [file, mode] = process.argv.slice(1)
   const database = new DatabaseSync(file)
@@ -20,34 +20,38 @@ const WRITER = `
   for (let n = 1; n <= 10; n++) database.exec('insert into rows values (' + n + ')')
   process.kill(process.pid, 'SIGKILL')
 `
-const READER = `
+const READER_SCRIPT = `
   const { DatabaseSync } = require('@photostructure/sqlite')
   const [row] = new DatabaseSync(process.argv[1]).prepare('select count(*) as n from rows').all()
   console.log(row.n)
 `
-const node = (script: string, args: string[], env: Record<string, string> = {}) =>
+const runNode = (script: string, args: string[], env: Record<string, string> = {}) =>
   promisify(execFile)(process.execPath, ['-e', script, ...args], { env: { ...process.env, ...env } })
 
 forEachEngine('a power cut in the middle of writing', () => {
   test('takes what was not flushed: this test’s own disk does', async t => {
-    const { fresh, watch } = powerCut(t)
-    const found: Record<string, string> = {}
+    const { createDisk, watch } = createPowerCutSimulator(t)
+    const rowCounts: Record<string, string> = {}
     for (const mode of ['off', 'full']) {
-      const disk = fresh()
-      const { left, env } = watch(disk)
-      await assert.rejects(node(WRITER, [join(disk, 'rows.db'), mode], env), { signal: 'SIGKILL' })
-      assert.ok(existsSync(join(left, 'rows.db')))
-      found[mode] = (await node(READER, [join(left, 'rows.db')])).stdout.trim()
-      assert.equal((await node(READER, [join(disk, 'rows.db')])).stdout.trim(), '10', 'a killed process loses none')
+      const disk = createDisk()
+      const { flushedDir, env } = watch(disk)
+      await assert.rejects(runNode(WRITER_SCRIPT, [join(disk, 'rows.db'), mode], env), { signal: 'SIGKILL' })
+      assert.ok(existsSync(join(flushedDir, 'rows.db')))
+      rowCounts[mode] = (await runNode(READER_SCRIPT, [join(flushedDir, 'rows.db')])).stdout.trim()
+      assert.equal(
+        (await runNode(READER_SCRIPT, [join(disk, 'rows.db')])).stdout.trim(),
+        '10',
+        'a killed process loses none'
+      )
     }
-    assert.deepEqual(found, { off: '0', full: '10' })
+    assert.deepEqual(rowCounts, { off: '0', full: '10' })
   })
 
   test('loses nothing acknowledged, 5 times over', async t => {
-    const { fresh, watch } = powerCut(t)
+    const { createDisk, watch } = createPowerCutSimulator(t)
     const secret = { SESSION_SECRET: randomBytes(24).toString('base64url') }
-    let disk = fresh()
-    let { left, env } = watch(disk)
+    let disk = createDisk()
+    let { flushedDir, env } = watch(disk)
     let server = await startServer(t, { DATA_DIR: disk, ...secret, ...env })
     const client = await signedIn(t, server)
     const acknowledged: string[] = []
@@ -56,7 +60,7 @@ forEachEngine('a power cut in the middle of writing', () => {
       const writers = [1, 2, 3].map(async writer => {
         for (let n = 1; !isOff; n++) {
           const tipo = `round ${round} writer ${writer} item ${n}`
-          const item = firstReleasesForm(client, { tipo, quantidade: 1 })
+          const item = legacyAddForm(client, { tipo, quantidade: 1 })
           const form = { ...item, operation: randomBytes(16).toString('base64url') }
           const reply = await client.postRaw('/carrinho/', form, { accept: 'application/json' }).catch(() => undefined)
           if (reply === undefined) return
@@ -69,14 +73,14 @@ forEachEngine('a power cut in the middle of writing', () => {
         }
       })
       await Promise.all(writers)
-      disk = left
-      ;({ left, env } = watch(disk))
+      disk = flushedDir
+      ;({ flushedDir, env } = watch(disk))
       server = await startServer(t, { DATA_DIR: disk, ...secret, ...env })
       client.moveTo(server)
       const items = await client.items()
-      const there = items.map(({ tipo }) => tipo)
+      const names = items.map(({ tipo }) => tipo)
       assert.deepEqual(
-        acknowledged.filter(name => !there.includes(name)),
+        acknowledged.filter(name => !names.includes(name)),
         [],
         'acknowledged, and lost'
       )

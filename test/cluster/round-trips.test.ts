@@ -2,15 +2,15 @@ import assert from 'node:assert/strict'
 import { randomBytes } from 'node:crypto'
 import { test } from 'node:test'
 import {
-  additionForm,
+  addItemForm,
+  createTestDatabase,
   eventually,
-  firstReleasesForm,
   forEachEngine,
-  freshDatabase,
-  quickForm,
-  roundTripCounter,
+  legacyAddForm,
+  quickEntryForm,
   sharedSite,
   signedIn,
+  startRoundTripCounter,
   startServer,
   type TestDatabase
 } from '../helper.ts'
@@ -28,7 +28,7 @@ const tables = [
 ]
 
 /** Every row there is. On PostgreSQL with its version and place, which even a write that changes nothing moves. */
-async function allRows(database: TestDatabase): Promise<string[]> {
+async function readAllRows(database: TestDatabase): Promise<string[]> {
   const columns = database.engine === 'postgres' ? 'xmin::text as x, ctid::text as c, *' : '*'
   const rows: string[] = []
   for (const table of tables) {
@@ -42,8 +42,8 @@ forEachEngine(
   'round trips to the database',
   engine => {
     test('the list page makes at most 2, its forms and deleting at most 9', async t => {
-      const database = await freshDatabase(t, engine)
-      const counter = await roundTripCounter(t, database)
+      const database = await createTestDatabase(t, engine)
+      const counter = await startRoundTripCounter(t, database)
       // One connection, so that warming up prepares every statement that will be used.
       const server = await startServer(t, { ...counter.env, DB_POOL: '1' })
       const client = await signedIn(t, server)
@@ -51,14 +51,14 @@ forEachEngine(
         const operation = randomBytes(16).toString('base64url')
         assert.equal((await client.postRaw('/carrinho/', { ...form, operation })).status, 303)
       }
-      let shops = 0
+      let shopCount = 0
       // In another shop it is another item, by a name that was bought before. The last round trip remembers that, after the answer.
-      const elsewhere = () => ({ tipo: 'Leite', local: `Loja ${shops++}` })
-      const ways = {
-        'an item in fields': [() => additionForm(client, elsewhere()), 9],
-        'more of one that is there': [() => additionForm(client, { tipo: 'Leite', local: 'Loja 0' }), 9],
-        'a line': [() => quickForm(client, `2 Leite @Loja ${shops++}`), 9],
-        'the first releases’ form': [() => firstReleasesForm(client, elsewhere()), 9]
+      const itemInNewShop = () => ({ tipo: 'Leite', local: `Loja ${shopCount++}` })
+      const addForms = {
+        'an item in fields': [() => addItemForm(client, itemInNewShop()), 9],
+        'more of one that is there': [() => addItemForm(client, { tipo: 'Leite', local: 'Loja 0' }), 9],
+        'a line': [() => quickEntryForm(client, `2 Leite @Loja ${shopCount++}`), 9],
+        'the first releases’ form': [() => legacyAddForm(client, itemInNewShop()), 9]
       } as const
       const remove = async (id: unknown) => {
         await client.get('/carrinho/')
@@ -66,13 +66,13 @@ forEachEngine(
         const reply = await client.postJson('/apagar_artigo', { id })
         assert.equal((reply.json() as { deleted: boolean }).deleted, true)
       }
-      for (let n = 0; n < 5; n++) for (const [form] of Object.values(ways)) await send(form())
+      for (let n = 0; n < 5; n++) for (const [form] of Object.values(addForms)) await send(form())
       const items = await client.items()
       await remove(items[0]?.id)
       await client.get('/conta')
 
       // Health is looked after in between, on its own time: the least of several is the page's own.
-      const least = async (work: () => Promise<unknown>) => {
+      const minRoundTrips = async (work: () => Promise<unknown>) => {
         const counts: number[] = []
         for (let n = 0; n < 8; n++) {
           counter.take()
@@ -81,14 +81,14 @@ forEachEngine(
         }
         return Math.min(...counts)
       }
-      const list = await least(() => client.get('/carrinho/'))
+      const list = await minRoundTrips(() => client.get('/carrinho/'))
       assert.ok(list > 0 && list <= 2, `the list page makes ${list}`)
-      const json = await least(() => client.items())
+      const json = await minRoundTrips(() => client.items())
       assert.ok(json > 0 && json <= 2, `the list as JSON makes ${json}`)
       await client.get('/carrinho/')
-      for (const [way, [form, most]] of Object.entries(ways)) {
-        const adding = await least(() => send(form()))
-        assert.ok(adding > 0 && adding <= most, `adding by ${way} makes ${adding}`)
+      for (const [formName, [form, max]] of Object.entries(addForms)) {
+        const adding = await minRoundTrips(() => send(form()))
+        assert.ok(adding > 0 && adding <= max, `adding by ${formName} makes ${adding}`)
       }
       const deletions: number[] = []
       for (const { id } of items.slice(1, 6)) {
@@ -96,11 +96,11 @@ forEachEngine(
         deletions.push(counter.take())
       }
       assert.ok(Math.min(...deletions) <= 9, `deleting makes ${deletions}`)
-      assert.equal(await least(() => client.get('/health/live')), 0)
+      assert.equal(await minRoundTrips(() => client.get('/health/live')), 0)
       client.cookies.clear()
-      assert.equal(await least(() => client.get('/')), 0, 'who has no session costs the database nothing')
-      assert.equal(await least(() => client.get('/login')), 0)
-      assert.equal(await least(() => client.get('/carrinho/')), 0)
+      assert.equal(await minRoundTrips(() => client.get('/')), 0, 'who has no session costs the database nothing')
+      assert.equal(await minRoundTrips(() => client.get('/login')), 0)
+      assert.equal(await minRoundTrips(() => client.get('/carrinho/')), 0)
     })
   },
   ['mariadb', 'postgres']
@@ -116,7 +116,7 @@ forEachEngine('reading', engine => {
     await eventually(async () =>
       assert.equal((await site.database.query('select account_id from remembered')).length, 1)
     )
-    const before = await allRows(site.database)
+    const before = await readAllRows(site.database)
     assert.ok(before.length >= 4)
     for (const path of [
       '/',
@@ -135,6 +135,6 @@ forEachEngine('reading', engine => {
     }
     await client.items()
     await client.get('/health/ready')
-    assert.deepEqual(await allRows(site.database), before)
+    assert.deepEqual(await readAllRows(site.database), before)
   })
 })

@@ -5,45 +5,45 @@ import { test } from 'node:test'
 import mysql from 'mysql2/promise'
 import pg from 'pg'
 import { startGalera } from '../helper/galera.ts'
-import { track } from '../helper/processes.ts'
+import { killOnExit } from '../helper/processes.ts'
 import {
   Client,
-  cli,
+  createTempFolder,
+  createTestDatabase,
   defer,
   eventually,
   forEachEngine,
-  freshDatabase,
-  inTurn,
+  roundRobinConfig,
+  runCli,
   skipUnlessInCi,
   skipWithoutHaproxy,
+  startDedicatedDatabase,
   startHaproxy,
-  startOwnServer,
   startServer,
   type TestDatabase,
-  tempFolder,
-  wait,
-  withinMs
+  TIMEOUTS,
+  wait
 } from '../helper.ts'
 
-const WAITS = /^all writes wait for a slow node: (.*) \(/m
+const SLOW_NODE_LINE = /^all writes wait for a slow node: (.*) \(/m
 
 test('status and /cluster name the Galera node that is short of a processor, and none when all are well', async t => {
   const nodes = await startGalera(t)
-  const missing = skipUnlessInCi(nodes ? undefined : 'this MariaDB has no Galera') ?? skipWithoutHaproxy()
-  if (!nodes || missing) return t.skip(missing)
-  const database = await freshDatabase(t, 'mariadb', { server: nodes[0] })
+  const skipReason = skipUnlessInCi(nodes ? undefined : 'this MariaDB has no Galera') ?? skipWithoutHaproxy()
+  if (!nodes || skipReason) return t.skip(skipReason)
+  const database = await createTestDatabase(t, 'mariadb', { server: nodes[0] })
   const balancer = await startHaproxy(t, ({ port }) =>
-    inTurn(
+    roundRobinConfig(
       port,
       nodes.map(url => ({ url }) as TestDatabase)
     )
   )
-  const env = database.envThrough(balancer.port)
+  const env = database.envWithPort(balancer.port)
   const server = await startServer(t, env)
-  const slowNodes = async () =>
+  const getSlowNodes = async () =>
     new Client(t, server).getJson('/cluster').then(reply => (reply.json() as { slowNodes: string[] }).slowNodes)
-  await eventually(async () => assert.deepEqual(await slowNodes(), []))
-  assert.doesNotMatch((await cli(['status'], env)).stdout, WAITS)
+  await eventually(async () => assert.deepEqual(await getSlowNodes(), []))
+  assert.doesNotMatch((await runCli(['status'], env)).stdout, SLOW_NODE_LINE)
 
   const second = await mysql.createConnection(nodes[1])
   defer(t, () => second.end())
@@ -51,13 +51,13 @@ test('status and /cluster name the Galera node that is short of a processor, and
   const pid = Number(await readFile((rows as { file: string }[])[0]?.file ?? '', 'utf8'))
   // It has the others wait for few changes that it has not applied, as writers on a busy machine write little.
   await second.query(`set global wsrep_provider_options = 'gcs.fc_limit=4'`)
-  let isOver = false
-  const over = () => {
-    isOver = true
+  let isStopped = false
+  const stop = () => {
+    isStopped = true
   }
-  defer(t, over)
-  const short = (async () => {
-    while (!isOver) {
+  defer(t, stop)
+  const throttling = (async () => {
+    while (!isStopped) {
       process.kill(pid, 'SIGSTOP')
       await wait(450)
       process.kill(pid, 'SIGCONT')
@@ -68,25 +68,26 @@ test('status and /cluster name the Galera node that is short of a processor, and
   await database.query('create table written (id int auto_increment primary key, what varchar(200))')
   const writers = Array.from({ length: 8 }, async () => {
     const writer = await mysql.createConnection(url.href)
-    while (!isOver) await writer.query(`insert into written (what) values ${Array(200).fill("('something')").join()}`)
+    while (!isStopped)
+      await writer.query(`insert into written (what) values ${Array(200).fill("('something')").join()}`)
     await writer.end()
   })
-  await eventually(async () => assert.equal(WAITS.exec((await cli(['status'], env)).stdout)?.[1], 'two'))
-  await eventually(async () => assert.deepEqual(await slowNodes(), ['two']))
+  await eventually(async () => assert.equal(SLOW_NODE_LINE.exec((await runCli(['status'], env)).stdout)?.[1], 'two'))
+  await eventually(async () => assert.deepEqual(await getSlowNodes(), ['two']))
   // As docs/operating.md has it: nobody waits for it any more, slow as it still is.
-  await second.query({ sql: 'set global wsrep_desync = on', timeout: withinMs.recovery })
-  await eventually(async () => assert.doesNotMatch((await cli(['status'], env)).stdout, WAITS))
-  over()
-  await Promise.all([short, ...writers])
+  await second.query({ sql: 'set global wsrep_desync = on', timeout: TIMEOUTS.recovery })
+  await eventually(async () => assert.doesNotMatch((await runCli(['status'], env)).stdout, SLOW_NODE_LINE))
+  stop()
+  await Promise.all([throttling, ...writers])
 })
 
 test('status names the PostgreSQL standby that commits wait for', async t => {
-  const url = await startOwnServer(t, 'postgres', await tempFolder(t))
-  const missing = skipUnlessInCi(url ? undefined : 'no PostgreSQL on this machine')
-  if (!url) return t.skip(missing)
-  const database = await freshDatabase(t, 'postgres', { server: url })
-  const standby = track(
-    spawn('pg_receivewal', ['--synchronous', '--no-loop', '--directory', await tempFolder(t), '--dbname', url])
+  const url = await startDedicatedDatabase(t, 'postgres', await createTempFolder(t))
+  const skipReason = skipUnlessInCi(url ? undefined : 'no PostgreSQL on this machine')
+  if (!url) return t.skip(skipReason)
+  const database = await createTestDatabase(t, 'postgres', { server: url })
+  const standby = killOnExit(
+    spawn('pg_receivewal', ['--synchronous', '--no-loop', '--directory', await createTempFolder(t), '--dbname', url])
   )
   defer(t, () => standby.kill('SIGKILL'))
   await database.query(`alter system set synchronous_standby_names = 'pg_receivewal'`)
@@ -95,17 +96,17 @@ test('status names the PostgreSQL standby that commits wait for', async t => {
     const [row] = await database.query('select sync_state from pg_stat_replication')
     assert.equal(row?.sync_state, 'sync')
   })
-  assert.doesNotMatch((await cli(['status'], database.env)).stdout, WAITS)
+  assert.doesNotMatch((await runCli(['status'], database.env)).stdout, SLOW_NODE_LINE)
 
   standby.kill('SIGSTOP')
   const writer = new pg.Client({ connectionString: database.url })
   await writer.connect()
-  const written = writer.query('create table written (id int)')
+  const pendingWrite = writer.query('create table written (id int)')
   await eventually(async () =>
-    assert.equal(WAITS.exec((await cli(['status'], database.env)).stdout)?.[1], 'pg_receivewal')
+    assert.equal(SLOW_NODE_LINE.exec((await runCli(['status'], database.env)).stdout)?.[1], 'pg_receivewal')
   )
   standby.kill('SIGCONT')
-  await written
+  await pendingWrite
   await writer.end()
 })
 
@@ -113,7 +114,7 @@ forEachEngine(
   'status',
   engine => {
     test('says all else to an account that may not see who waits for whom', async t => {
-      const database = await freshDatabase(t, engine)
+      const database = await createTestDatabase(t, engine)
       const url = new URL(database.url ?? '')
       const account = `of_${url.pathname.slice(1)}`
       await database.query(`create role ${account} login password 'secret'`)
@@ -123,7 +124,7 @@ forEachEngine(
         revoke select on pg_stat_replication from public`)
       url.username = account
       url.password = 'secret'
-      const { code, stdout, stderr } = await cli(['status'], { ...database.env, DB_HOST: url.href })
+      const { code, stdout, stderr } = await runCli(['status'], { ...database.env, DB_HOST: url.href })
       assert.equal(code, 0, stderr)
       assert.match(stdout, /^accounts: 0$/m)
     })

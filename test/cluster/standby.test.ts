@@ -1,28 +1,28 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import {
+  createTestDatabase,
   eventually,
   forEachEngine,
-  freshDatabase,
-  patiently,
   request,
+  scaledTimeout,
   signedIn,
   startServer,
-  tcpProxy
+  startTcpProxy
 } from '../helper.ts'
 
 /** PostgreSQL's answer to what this host is, changed from `in_hot_standby` off to on: to the server it is a standby. */
 function asStandby(chunk: Buffer): Buffer {
   const off = Buffer.from('\0\0\0\x03off', 'latin1')
-  const at = chunk.indexOf(off)
-  const row = at === -1 ? -1 : chunk.lastIndexOf('D', at)
-  if (row === -1) return chunk
+  const offset = chunk.indexOf(off)
+  const rowOffset = offset === -1 ? -1 : chunk.lastIndexOf('D', offset)
+  if (rowOffset === -1) return chunk
   const changed = Buffer.concat([
-    chunk.subarray(0, at),
+    chunk.subarray(0, offset),
     Buffer.from('\0\0\0\x02on', 'latin1'),
-    chunk.subarray(at + off.length)
+    chunk.subarray(offset + off.length)
   ])
-  changed.writeInt32BE(chunk.readInt32BE(row + 1) - 1, row + 1)
+  changed.writeInt32BE(chunk.readInt32BE(rowOffset + 1) - 1, rowOffset + 1)
   return changed
 }
 
@@ -30,13 +30,13 @@ forEachEngine(
   'a standby',
   engine => {
     test('is not read from, as its lists may be old: not even when pgpool has no primary for a moment', async t => {
-      const database = await freshDatabase(t, engine)
+      const database = await createTestDatabase(t, engine)
       assert.ok(database.url)
       let isStandby = false
-      const proxy = await tcpProxy(t, Number(new URL(database.url).port), undefined, chunk =>
+      const proxy = await startTcpProxy(t, Number(new URL(database.url).port), undefined, chunk =>
         isStandby ? asStandby(chunk) : chunk
       )
-      const env = { ...database.envThrough(proxy.port), DB_REQUEST_MS: patiently(4000) }
+      const env = { ...database.envWithPort(proxy.port), DB_REQUEST_MS: scaledTimeout(4000) }
       const server = await startServer(t, env)
       const client = await signedIn(t, server)
       await client.addItem()
@@ -51,18 +51,18 @@ forEachEngine(
     })
 
     test('has what is told as done: also what another request did, whose own wait for it may have been cut short', async t => {
-      const database = await freshDatabase(t, engine)
+      const database = await createTestDatabase(t, engine)
       assert.ok(database.url)
       let sent = ''
-      const proxy = await tcpProxy(t, Number(new URL(database.url).port), chunk => {
+      const proxy = await startTcpProxy(t, Number(new URL(database.url).port), chunk => {
         sent += chunk.toString('latin1')
         return undefined
       })
-      const server = await startServer(t, database.envThrough(proxy.port))
+      const server = await startServer(t, database.envWithPort(proxy.port))
       const client = await signedIn(t, server)
-      const countCommits = async (request: () => Promise<unknown>) => {
+      const countCommits = async (send: () => Promise<unknown>) => {
         sent = ''
-        await request()
+        await send()
         return sent.split('pg_logical_emit_message').length - 1
       }
       assert.equal(await countCommits(() => client.addItem({ tipo: 'leite' }, { operation: 'a-key-of-this-test' })), 0)
@@ -76,10 +76,10 @@ forEachEngine(
     })
 
     test('is read from where that was asked for', async t => {
-      const database = await freshDatabase(t, engine)
+      const database = await createTestDatabase(t, engine)
       assert.ok(database.url)
-      const proxy = await tcpProxy(t, Number(new URL(database.url).port), undefined, asStandby)
-      const server = await startServer(t, { ...database.envThrough(proxy.port), CAUSAL_READS: 'off' })
+      const proxy = await startTcpProxy(t, Number(new URL(database.url).port), undefined, asStandby)
+      const server = await startServer(t, { ...database.envWithPort(proxy.port), CAUSAL_READS: 'off' })
       const client = await signedIn(t, server)
       assert.equal((await client.get('/carrinho/')).status, 200)
       assert.match((await request(`${server.url}/servidor`)).text, /standby/)

@@ -1,21 +1,21 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { cli, forEachEngine, freshDatabase, signedIn, startServer } from '../helper.ts'
+import { createTestDatabase, forEachEngine, runCli, signedIn, startServer } from '../helper.ts'
 
 forEachEngine(
   'a list that refuses every change, as its changes have numbers that it has not reached',
   engine => {
     test('is told by status, and freed by migrate, which says so once', async t => {
-      const database = await freshDatabase(t, engine)
+      const database = await createTestDatabase(t, engine)
       const server = await startServer(t, database.env)
       const client = await signedIn(t, server)
       for (const tipo of ['Leite', 'Sal', 'Alho']) assert.equal((await client.addItem({ tipo })).status, 303)
       await database.query('update lists set version = 1')
 
-      assert.match((await cli(['status'], database.env)).stdout, /^lists that refuse every change: 1 /m)
-      assert.match((await cli(['migrate'], database.env)).stdout, /^freed 1 list\(s\) that refused every change$/m)
-      assert.doesNotMatch((await cli(['migrate'], database.env)).stdout, /freed/)
-      assert.doesNotMatch((await cli(['status'], database.env)).stdout, /refuse every change/)
+      assert.match((await runCli(['status'], database.env)).stdout, /^lists that refuse every change: 1 /m)
+      assert.match((await runCli(['migrate'], database.env)).stdout, /^freed 1 list\(s\) that refused every change$/m)
+      assert.doesNotMatch((await runCli(['migrate'], database.env)).stdout, /freed/)
+      assert.doesNotMatch((await runCli(['status'], database.env)).stdout, /refuse every change/)
 
       assert.equal((await client.addItem({ tipo: 'Figos' })).status, 303)
       const names = (await client.items()).map(({ tipo }) => tipo)

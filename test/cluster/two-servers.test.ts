@@ -2,12 +2,12 @@ import assert from 'node:assert/strict'
 import { randomBytes } from 'node:crypto'
 import { before, test } from 'node:test'
 import {
-  additionForm,
+  addItemForm,
   assertAddedOnce,
   Client,
-  firstReleasesForm,
+  createTestDatabase,
   forEachEngine,
-  freshDatabase,
+  legacyAddForm,
   newAccount,
   request,
   signedIn,
@@ -20,71 +20,71 @@ import {
 forEachEngine('two web servers on one database', engine => {
   const scope = suiteScope()
   let database: TestDatabase
-  let a: TestServer
-  let b: TestServer
+  let serverA: TestServer
+  let serverB: TestServer
 
   before(async () => {
-    database = await freshDatabase(scope, engine)
+    database = await createTestDatabase(scope, engine)
     // At once, as after a power cut: on the embedded database both make its folder, its secret and its schema.
-    ;[a, b] = await Promise.all([startServer(scope, database.env), startServer(scope, database.env)])
+    ;[serverA, serverB] = await Promise.all([startServer(scope, database.env), startServer(scope, database.env)])
   })
 
   test('each answers under its own name', async () => {
-    for (const server of [a, b]) {
+    for (const server of [serverA, serverB]) {
       assert.equal((await request(server.url)).headers['x-served-by'], server.name)
     }
   })
 
   test('who signed in on one is signed in on the other, and the list is the same', async t => {
-    const client = await signedIn(t, a)
+    const client = await signedIn(t, serverA)
     await client.addItem({ tipo: 'Added on A' })
-    client.moveTo(b)
+    client.moveTo(serverB)
     assert.ok(await client.isSignedIn())
     await client.addItem({ tipo: 'Added on B' })
-    client.moveTo(a)
+    client.moveTo(serverA)
     assert.deepEqual((await client.items()).map(item => item.tipo).sort(), ['Added on A', 'Added on B'])
   })
 
   test('a form from one can be sent to the other', async t => {
-    const client = await signedIn(t, a)
+    const client = await signedIn(t, serverA)
     await client.get('/carrinho/')
-    client.moveTo(b)
+    client.moveTo(serverB)
     assert.equal((await client.addItem()).status, 303)
-    client.moveTo(a)
-    const visitor = new Client(t, a)
+    client.moveTo(serverA)
+    const visitor = new Client(t, serverA)
     await visitor.get('/login')
-    visitor.moveTo(b)
+    visitor.moveTo(serverB)
     assert.equal((await visitor.post('/login', { ...client.account })).status, 303)
   })
 
   test('who signed out on one is signed out on the other', async t => {
-    const client = await signedIn(t, a)
-    const same = new Client(t, b)
-    for (const [name, value] of client.cookies) same.cookies.set(name, value)
-    assert.ok(await same.isSignedIn())
+    const client = await signedIn(t, serverA)
+    const sameSession = new Client(t, serverB)
+    for (const [name, value] of client.cookies) sameSession.cookies.set(name, value)
+    assert.ok(await sameSession.isSignedIn())
     await client.logout()
-    assert.equal(await same.isSignedIn(), false)
+    assert.equal(await sameSession.isSignedIn(), false)
   })
 
   test('failures on either count for both', async t => {
-    const { account } = await signedIn(t, a)
-    const attacker = new Client(t, a)
+    const { account } = await signedIn(t, serverA)
+    const attacker = new Client(t, serverA)
     for (let failure = 1; failure <= 5; failure++) {
-      attacker.moveTo(failure % 2 ? a : b)
+      attacker.moveTo(failure % 2 ? serverA : serverB)
       assert.notEqual((await attacker.tryLogin({ ...account, password: 'guess' })).status, 429)
     }
-    for (const server of [a, b]) {
+    for (const server of [serverA, serverB]) {
       assert.equal((await new Client(t, server).tryLogin(account)).status, 429)
     }
   })
 
   test('one operation on both at the same moment adds once, 25 times over', async t => {
-    const onA = await signedIn(t, a)
-    const onB = new Client(t, b)
+    const onA = await signedIn(t, serverA)
+    const onB = new Client(t, serverB)
     for (const [name, value] of onA.cookies) onB.cookies.set(name, value)
     await onB.get('/carrinho/')
     for (let round = 1; round <= 25; round++) {
-      const item = firstReleasesForm(onB, { tipo: `Round ${round}`, quantidade: 1 })
+      const item = legacyAddForm(onB, { tipo: `Round ${round}`, quantidade: 1 })
       const form = { ...item, operation: randomBytes(16).toString('base64url') }
       const replies = await Promise.all(
         [onA, onB, onA, onB].map(client => client.postRaw('/carrinho/', form, { accept: 'application/json' }))
@@ -97,8 +97,8 @@ forEachEngine('two web servers on one database', engine => {
   })
 
   test('one item deleted on both at the same moment is deleted once', async t => {
-    const onA = await signedIn(t, a)
-    const onB = new Client(t, b)
+    const onA = await signedIn(t, serverA)
+    const onB = new Client(t, serverB)
     for (const [name, value] of onA.cookies) onB.cookies.set(name, value)
     await onB.get('/carrinho/')
     for (let round = 1; round <= 5; round++) {
@@ -114,7 +114,7 @@ forEachEngine('two web servers on one database', engine => {
   test('one e-mail signed up on both at the same moment is one account', async t => {
     for (let round = 1; round <= 5; round++) {
       const account = newAccount()
-      const clients = [new Client(t, a), new Client(t, b)]
+      const clients = [new Client(t, serverA), new Client(t, serverB)]
       for (const client of clients) await client.get('/signup')
       const replies = await Promise.all(clients.map(client => client.post('/signup', { ...account })))
       assert.deepEqual(replies.map(reply => reply.status).sort(), [303, 400], `round ${round}`)
@@ -122,8 +122,8 @@ forEachEngine('two web servers on one database', engine => {
   })
 
   test('many writers on both lose nothing', async t => {
-    const onA = await signedIn(t, a)
-    const onB = new Client(t, b)
+    const onA = await signedIn(t, serverA)
+    const onB = new Client(t, serverB)
     for (const [name, value] of onA.cookies) onB.cookies.set(name, value)
     await onB.get('/carrinho/')
     const expected: string[] = []
@@ -132,7 +132,7 @@ forEachEngine('two web servers on one database', engine => {
         const client = writer % 2 ? onA : onB
         for (let n = 1; n <= 8; n++) {
           const tipo = `writer ${writer} item ${n}`
-          const item = additionForm(client, { tipo, quantidade: 1 })
+          const item = addItemForm(client, { tipo, quantidade: 1 })
           const form = { ...item, operation: randomBytes(16).toString('base64url') }
           const reply = await client.postRaw('/carrinho/', form, { accept: 'application/json' })
           assert.equal(reply.status, 201, reply.text)
@@ -144,8 +144,8 @@ forEachEngine('two web servers on one database', engine => {
   })
 
   test('many who add to the same thing on both are all counted', async t => {
-    const onA = await signedIn(t, a)
-    const onB = new Client(t, b)
+    const onA = await signedIn(t, serverA)
+    const onB = new Client(t, serverB)
     for (const [name, value] of onA.cookies) onB.cookies.set(name, value)
     await onB.get('/carrinho/')
     await Promise.all(
@@ -165,12 +165,12 @@ forEachEngine('two web servers on one database', engine => {
   })
 
   test('a session survives the restart of every web server', async t => {
-    const client = await signedIn(t, a)
+    const client = await signedIn(t, serverA)
     await client.addItem({ tipo: 'Before the restart' })
-    assert.equal(await a.stop(), 0)
-    assert.equal(await b.stop(), 0)
-    a = await startServer(scope, database.env)
-    client.moveTo(a)
+    assert.equal(await serverA.stop(), 0)
+    assert.equal(await serverB.stop(), 0)
+    serverA = await startServer(scope, database.env)
+    client.moveTo(serverA)
     assert.deepEqual(
       (await client.items()).map(item => item.tipo),
       ['Before the restart']

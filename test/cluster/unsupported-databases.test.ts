@@ -1,19 +1,19 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { asMariadbAdmin, ownAccount } from '../helper/mariadb-accounts.ts'
+import { createMariadbUser, queryAsMariadbAdmin } from '../helper/mariadb-accounts.ts'
 import {
-  cli,
+  createTestDatabase,
   eventually,
   forEachEngine,
-  freshDatabase,
-  patiently,
-  portOf,
+  getDatabasePort,
   request,
+  runCli,
   type Scope,
+  scaledTimeout,
   skipUnlessInCi,
   startServer,
-  type TcpProxy,
-  tcpProxy
+  startTcpProxy,
+  type TcpProxy
 } from '../helper.ts'
 
 forEachEngine(
@@ -22,9 +22,9 @@ forEachEngine(
     for (const encoding of ['LATIN1', 'SQL_ASCII', 'WIN1252']) {
       test(`is refused by migrate and status before anything is made in it: ${encoding}`, async t => {
         const create = `encoding '${encoding}' template template0 lc_collate 'C' lc_ctype 'C'`
-        const database = await freshDatabase(t, engine, { migrate: false, create })
+        const database = await createTestDatabase(t, engine, { migrate: false, create })
         for (const command of ['migrate', 'status']) {
-          const { code, stderr } = await cli([command], database.env)
+          const { code, stderr } = await runCli([command], database.env)
           assert.equal(code, 1)
           assert.match(stderr, new RegExp(`is in ${encoding} and cannot store .*encoding 'UTF8'`))
         }
@@ -37,13 +37,18 @@ forEachEngine(
 )
 
 /** Serve, migrate and status say this in a line, and go on saying nothing of the driver's. */
-async function assertTold(t: Scope, database: Record<string, string | undefined>, told: RegExp, proxy?: TcpProxy) {
+async function assertReported(
+  t: Scope,
+  databaseEnv: Record<string, string | undefined>,
+  message: RegExp,
+  proxy?: TcpProxy
+) {
   // Where a connection takes longer than it may, there is nothing to tell but that.
-  const env = { ...database, DB_CONNECT_MS: patiently(3000) }
+  const env = { ...databaseEnv, DB_CONNECT_MS: scaledTimeout(3000) }
   for (const command of ['migrate', 'status']) {
-    const { code, stderr } = await cli([command], env)
+    const { code, stderr } = await runCli([command], env)
     assert.equal(code, 1, stderr)
-    assert.match(stderr, told, command)
+    assert.match(stderr, message, command)
     assert.doesNotMatch(stderr, /TODO|^\s+at /m)
     assert.ok(!stderr.includes('secret'))
   }
@@ -52,7 +57,7 @@ async function assertTold(t: Scope, database: Record<string, string | undefined>
   const server = await startServer(t, env, { waitFor: 'live' })
   if (proxy) await eventually(() => assert.match(server.logs.join('\n'), /no free connection in time/))
   await proxy?.restore()
-  await eventually(() => assert.match(server.logs.join('\n'), told))
+  await eventually(() => assert.match(server.logs.join('\n'), message))
   assert.doesNotMatch(server.logs.join('\n'), /TODO/)
   assert.equal((await request(`${server.url}/health/live`)).status, 200, 'it still runs')
 }
@@ -60,7 +65,7 @@ async function assertTold(t: Scope, database: Record<string, string | undefined>
 forEachEngine(
   'an account that logs in as the driver cannot',
   engine => {
-    for (const [library, identified, told] of [
+    for (const [library, identified, message] of [
       [
         'auth_ed25519',
         "identified via ed25519 using password('secret')",
@@ -70,13 +75,13 @@ forEachEngine(
       ['auth_pam_v1', 'identified via pam', /logs in with dialog.*mysql_native_password/]
     ] as const) {
       test(`is told in a line: ${library}`, async t => {
-        const database = await freshDatabase(t, engine)
-        const has = await asMariadbAdmin(`install soname '${library}'`).then(
+        const database = await createTestDatabase(t, engine)
+        const hasPlugin = await queryAsMariadbAdmin(`install soname '${library}'`).then(
           () => true,
           error => /already|exists/i.test(String(error)) // a test before this one installed it
         )
-        if (!has) return t.skip(skipUnlessInCi(`this server has no ${library}`))
-        await assertTold(t, await ownAccount(t, database, identified), told)
+        if (!hasPlugin) return t.skip(skipUnlessInCi(`this server has no ${library}`))
+        await assertReported(t, await createMariadbUser(t, database, identified), message)
       })
     }
   },
@@ -92,12 +97,12 @@ forEachEngine(
       [2, 'Kerberos']
     ] as const) {
       test(`is told in a line: ${name}`, async t => {
-        const database = await freshDatabase(t, engine)
+        const database = await createTestDatabase(t, engine)
         // The server's own request, for another way: `R`, a length, the kind.
-        const proxy = await tcpProxy(t, portOf(database), undefined, chunk =>
+        const proxy = await startTcpProxy(t, getDatabasePort(database), undefined, chunk =>
           chunk[0] === 82 && chunk.readInt32BE(5) === 10 ? Buffer.from([82, 0, 0, 0, 8, 0, 0, 0, kind]) : chunk
         )
-        await assertTold(t, database.envThrough(proxy.port), new RegExp(`${name}.*scram-sha-256`), proxy)
+        await assertReported(t, database.envWithPort(proxy.port), new RegExp(`${name}.*scram-sha-256`), proxy)
       })
     }
   },
@@ -119,17 +124,17 @@ forEachEngine(
       ]
     ]
     if (engine === 'mariadb') cases.push(['MySQL', () => ['MariaDB', 'Percona'], /is MySQL.*expects MariaDB/])
-    for (const [title, rename, told] of cases) {
+    for (const [title, rename, message] of cases) {
       test(`is told in a line: ${title}`, async t => {
-        const database = await freshDatabase(t, engine, { migrate: false })
+        const database = await createTestDatabase(t, engine, { migrate: false })
         const [row] = await database.query(
           engine === 'mariadb' ? 'select version() as version' : "select current_setting('server_version') as version"
         )
-        const [its, other] = rename(/^[\d.]+/.exec(String(row?.version))?.[0] ?? '')
-        const proxy = await tcpProxy(t, portOf(database), undefined, chunk =>
-          Buffer.from(chunk.toString('latin1').replaceAll(its, other), 'latin1')
+        const [actual, replacement] = rename(/^[\d.]+/.exec(String(row?.version))?.[0] ?? '')
+        const proxy = await startTcpProxy(t, getDatabasePort(database), undefined, chunk =>
+          Buffer.from(chunk.toString('latin1').replaceAll(actual, replacement), 'latin1')
         )
-        await assertTold(t, database.envThrough(proxy.port), told, proxy)
+        await assertReported(t, database.envWithPort(proxy.port), message, proxy)
       })
     }
   },

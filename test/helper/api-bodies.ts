@@ -17,20 +17,20 @@ interface Operation {
 }
 
 /** As much of `/api/v1/openapi.json` as says what may be sent. */
-export interface RequestDocument {
+export interface OpenApiRequestDocument {
   paths: Record<string, Record<string, Operation>>
   components: { schemas: Record<string, Schema> }
 }
 
 /** Where in a body a value stands. */
-export type Path = (string | number)[]
+export type JsonPath = (string | number)[]
 
 /** What a body of the API may hold, and an ordinary one. */
-export function readingOf({ components: { schemas } }: RequestDocument) {
+export function createSchemaSampler({ components: { schemas } }: OpenApiRequestDocument) {
   const resolve = (schema: Schema): Schema =>
     schema.$ref ? resolve(schemas[schema.$ref.split('/').at(-1) as string] as Schema) : schema
-  const sample = (given: Schema): unknown => {
-    const schema = resolve(given)
+  const sample = (schemaOrRef: Schema): unknown => {
+    const schema = resolve(schemaOrRef)
     if (schema.examples) return schema.examples[0]
     if (schema.anyOf) return sample(schema.anyOf[0] as Schema)
     if (schema.const !== undefined || schema.enum) return schema.const ?? schema.enum?.[0]
@@ -40,11 +40,17 @@ export function readingOf({ components: { schemas } }: RequestDocument) {
     if (schema.items) return [sample(schema.items)]
     return schema.type === 'string' ? 'a' : schema.type === 'boolean' ? true : (schema.minimum ?? 1)
   }
-  const places = (given: Schema, path: Path = []): Path[] => {
-    const schema = resolve(given)
-    const inside = Object.entries(schema.properties ?? {}).flatMap(([name, it]) => places(it, [...path, name]))
-    const each = [...(schema.items ? [schema.items] : []), ...(schema.anyOf ?? [])]
-    return [path, ...inside, ...each.flatMap(it => places(it, schema.items === it ? [...path, 0] : path))]
+  const listPaths = (schemaOrRef: Schema, path: JsonPath = []): JsonPath[] => {
+    const schema = resolve(schemaOrRef)
+    const propertyPaths = Object.entries(schema.properties ?? {}).flatMap(([name, child]) =>
+      listPaths(child, [...path, name])
+    )
+    const subschemas = [...(schema.items ? [schema.items] : []), ...(schema.anyOf ?? [])]
+    return [
+      path,
+      ...propertyPaths,
+      ...subschemas.flatMap(child => listPaths(child, schema.items === child ? [...path, 0] : path))
+    ]
   }
-  return { sample, places }
+  return { sample, listPaths }
 }

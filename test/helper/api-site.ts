@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
-import { documentOf, Program, tokenFor } from './api.ts'
+import { ApiClient, createApiToken, fetchOpenApiDocument } from './api.ts'
 import { signedIn } from './client.ts'
 import type { Engine } from './engines.ts'
-import type { Reply } from './requests.ts'
+import type { TestResponse } from './requests.ts'
 import type { Scope } from './scope.ts'
 import { sharedSite } from './servers.ts'
 
@@ -43,19 +43,19 @@ export interface ApiChanges {
   items: (ApiItem & { removed?: true })[]
 }
 
-export const itemIn = (reply: Reply): ApiItem => {
-  assert.ok([200, 201].includes(reply.status), reply.text)
-  return reply.json() as ApiItem
+export const parseItemResponse = (response: TestResponse): ApiItem => {
+  assert.ok([200, 201].includes(response.status), response.text)
+  return response.json() as ApiItem
 }
-export const listIn = (reply: Reply): ApiList => {
-  assert.ok([200, 201].includes(reply.status), reply.text)
-  return reply.json() as ApiList
+export const parseListResponse = (response: TestResponse): ApiList => {
+  assert.ok([200, 201].includes(response.status), response.text)
+  return response.json() as ApiList
 }
-export const anyVersion = { headers: { 'if-match': '*' } }
-export const namesOf = (items: { name: string }[]) => items.map(({ name }) => name)
+export const IF_MATCH_ANY = { headers: { 'if-match': '*' } }
+export const toNames = (items: { name: string }[]) => items.map(({ name }) => name)
 
 /** Which file sees every good answer of which operations; together they are all that there are. */
-export const operationsTried = {
+export const OPERATIONS_BY_TEST_FILE = {
   account: ['getAccount', 'listSuggestions'],
   items: ['listItems', 'addItem', 'getItem', 'editItem', 'adjustItem', 'removeItem'],
   many: ['addItems', 'clearItems', 'moveItems', 'copyItems', 'fillList', 'listShops'],
@@ -68,38 +68,45 @@ export const operationsTried = {
 } as const
 
 /** A server whose API programs of several accounts use. */
-export function apiSite(engine: Engine, tried?: keyof typeof operationsTried, env: Record<string, string> = {}) {
+export function sharedApiSite(
+  engine: Engine,
+  operationGroup?: keyof typeof OPERATIONS_BY_TEST_FILE,
+  env: Record<string, string> = {}
+) {
   const site = sharedSite(engine, { API_LIMIT: '100000', ...env })
-  const seen = new Set<string>()
-  after(() => seen.clear())
+  const observed = new Set<string>()
+  after(() => observed.clear())
 
-  const member = async (t: Scope, server = site.server) => {
+  const createUser = async (t: Scope, server = site.server) => {
     const client = await signedIn(t, server)
-    const program = new Program(server, await tokenFor(site, client.account.email, 'write'))
+    const apiClient = new ApiClient(server, await createApiToken(site, client.account.email, 'write'))
     t.after(() => {
-      for (const one of program.seen) seen.add(one)
+      for (const response of apiClient.observedResponses) observed.add(response)
     })
-    return { client, program }
+    return { client, apiClient }
   }
   return {
     site,
-    member,
-    items: async (program: Program, list = 'first') =>
-      ((await program.get(`/lists/${list}/items`)).json() as { items: ApiItem[] }).items,
-    changesSince: async (program: Program, since: number, list = 'first') =>
-      (await program.get(`/lists/${list}/changes?since=${since}`)).json() as ApiChanges,
-    countOf: async (table: string) => Number((await site.database.query(`select count(*) as n from ${table}`))[0]?.n),
+    createUser,
+    getItems: async (apiClient: ApiClient, list = 'first') =>
+      ((await apiClient.get(`/lists/${list}/items`)).json() as { items: ApiItem[] }).items,
+    changesSince: async (apiClient: ApiClient, since: number, list = 'first') =>
+      (await apiClient.get(`/lists/${list}/changes?since=${since}`)).json() as ApiChanges,
+    countRows: async (table: string) => Number((await site.database.query(`select count(*) as n from ${table}`))[0]?.n),
     /** To be called last: that each answer was seen which the document promises of these operations. */
-    allSeen() {
+    testResponseCoverage() {
       test('each answer that the document promises of these was seen here', async () => {
-        assert.ok(tried)
-        const document = await documentOf(site.server.url)
-        const names: readonly string[] = operationsTried[tried]
+        assert.ok(operationGroup)
+        const document = await fetchOpenApiDocument(site.server.url)
+        const names: readonly string[] = OPERATIONS_BY_TEST_FILE[operationGroup]
         const missing = Object.values(document.paths)
           .flatMap(methods => Object.values(methods))
           .filter(({ operationId }) => names.includes(operationId))
           .flatMap(({ operationId, responses }) => Object.keys(responses).map(status => `${operationId} ${status}`))
-          .filter(one => /(200|201|304|404|412|428)$/.test(one) && !seen.has(one) && one !== 'makeList 404')
+          .filter(
+            response =>
+              /(200|201|304|404|412|428)$/.test(response) && !observed.has(response) && response !== 'makeList 404'
+          )
         assert.deepEqual(missing, [])
       })
     }

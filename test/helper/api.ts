@@ -1,118 +1,124 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import type { ValidateFunction } from 'ajv/dist/2020.js'
-import { type Reply, request, type SentHeaders } from './requests.ts'
+import { type RequestHeaders, request, type TestResponse } from './requests.ts'
 import type { Site } from './servers.ts'
 
-interface Answer {
+interface ResponseSpec {
   headers?: Record<string, unknown>
   content?: Record<string, { schema: object }>
 }
 interface Operation {
   operationId: string
-  responses: Record<string, Answer>
+  responses: Record<string, ResponseSpec>
 }
-export interface Document {
+export interface OpenApiDocument {
   openapi: string
   paths: Record<string, Record<string, Operation>>
   components: { schemas: Record<string, object> }
 }
 
-export interface Call {
+export interface ApiCallOptions {
   body?: unknown
   headers?: Record<string, string | string[] | undefined>
   /** Sent as it is, instead of `body`. */
   raw?: string | Buffer
 }
 
-const documents = new Map<string, Promise<Document>>()
+const documents = new Map<string, Promise<OpenApiDocument>>()
 
-export const documentOf = (url: string): Promise<Document> => {
-  const known = documents.get(url) ?? request(`${url}/api/v1/openapi.json`).then(reply => reply.json() as Document)
-  documents.set(url, known)
-  return known
+export const fetchOpenApiDocument = (url: string): Promise<OpenApiDocument> => {
+  const cached =
+    documents.get(url) ?? request(`${url}/api/v1/openapi.json`).then(response => response.json() as OpenApiDocument)
+  documents.set(url, cached)
+  return cached
 }
 
 /** A program with a token. Each answer that it gets is held against the document. */
-export class Program {
+export class ApiClient {
   readonly #url: string
   readonly token: string | undefined
   /** Operations and statuses that it saw. */
-  readonly seen = new Set<string>()
+  readonly observedResponses = new Set<string>()
 
   constructor({ url }: { url: string }, token: string | undefined) {
     this.#url = url
     this.token = token
   }
 
-  async call(method: string, path: string, { body, headers = {}, raw }: Call = {}): Promise<Reply> {
+  async call(method: string, path: string, { body, headers = {}, raw }: ApiCallOptions = {}): Promise<TestResponse> {
     const isWrite = method !== 'GET' && method !== 'HEAD'
-    const all: NonNullable<Call['headers']> = {
+    const mergedHeaders: NonNullable<ApiCallOptions['headers']> = {
       ...(this.token === undefined ? {} : { authorization: `Bearer ${this.token}` }),
       ...(body === undefined && raw === undefined ? {} : { 'content-type': 'application/json' }),
       ...(isWrite ? { 'idempotency-key': randomUUID() } : {}),
       ...headers
     }
-    const given = Object.fromEntries(Object.entries(all).filter(([, value]) => value !== undefined)) as SentHeaders
-    const sent = raw ?? (body === undefined ? undefined : JSON.stringify(body))
-    const reply = await request(`${this.#url}/api/v1${path}`, {
+    const definedHeaders = Object.fromEntries(
+      Object.entries(mergedHeaders).filter(([, value]) => value !== undefined)
+    ) as RequestHeaders
+    const payload = raw ?? (body === undefined ? undefined : JSON.stringify(body))
+    const response = await request(`${this.#url}/api/v1${path}`, {
       method,
-      headers: { ...given, ...(sent === undefined ? {} : { 'content-length': String(Buffer.byteLength(sent)) }) },
-      ...(sent === undefined ? {} : { body: sent })
+      headers: {
+        ...definedHeaders,
+        ...(payload === undefined ? {} : { 'content-length': String(Buffer.byteLength(payload)) })
+      },
+      ...(payload === undefined ? {} : { body: payload })
     })
-    await this.#check(method, path, reply)
-    return reply
+    await this.#assertMatchesDocument(method, path, response)
+    return response
   }
 
-  get = (path: string, call?: Call) => this.call('GET', path, call)
-  post = (path: string, body?: unknown, call?: Call) => this.call('POST', path, { body, ...call })
-  put = (path: string, body?: unknown, call?: Call) => this.call('PUT', path, { body, ...call })
-  patch = (path: string, body?: unknown, call?: Call) => this.call('PATCH', path, { body, ...call })
-  delete = (path: string, call?: Call) => this.call('DELETE', path, call)
+  get = (path: string, options?: ApiCallOptions) => this.call('GET', path, options)
+  post = (path: string, body?: unknown, options?: ApiCallOptions) => this.call('POST', path, { body, ...options })
+  put = (path: string, body?: unknown, options?: ApiCallOptions) => this.call('PUT', path, { body, ...options })
+  patch = (path: string, body?: unknown, options?: ApiCallOptions) => this.call('PATCH', path, { body, ...options })
+  delete = (path: string, options?: ApiCallOptions) => this.call('DELETE', path, options)
 
-  async #check(method: string, path: string, reply: Reply): Promise<void> {
-    assert.equal(reply.headers['set-cookie'], undefined, 'no cookie')
-    const document = await documentOf(this.#url)
-    const wanted = `/api/v1${path.split('?', 1)[0]}`
-    const template = Object.keys(document.paths).find(it =>
-      new RegExp(`^${it.replace(/\{\w+\}/g, '[^/]+')}$`).test(wanted)
+  async #assertMatchesDocument(method: string, path: string, response: TestResponse): Promise<void> {
+    assert.equal(response.headers['set-cookie'], undefined, 'no cookie')
+    const document = await fetchOpenApiDocument(this.#url)
+    const fullPath = `/api/v1${path.split('?', 1)[0]}`
+    const template = Object.keys(document.paths).find(candidate =>
+      new RegExp(`^${candidate.replace(/\{\w+\}/g, '[^/]+')}$`).test(fullPath)
     )
     const operation = template && document.paths[template]?.[(method === 'HEAD' ? 'GET' : method).toLowerCase()]
-    const type = reply.headers['content-type']?.split(';')[0] ?? ''
+    const type = response.headers['content-type']?.split(';')[0] ?? ''
     if (!operation) {
-      assert.ok([401, 404, 405].includes(reply.status), `${method} ${path}: ${reply.status}`)
-      return await assertMatches(document, { $ref: '#/components/schemas/Problem' }, reply.json(), path)
+      assert.ok([401, 404, 405].includes(response.status), `${method} ${path}: ${response.status}`)
+      return await assertMatches(document, { $ref: '#/components/schemas/Problem' }, response.json(), path)
     }
-    const what = `${operation.operationId} ${reply.status}`
-    const answer = operation.responses[reply.status]
-    assert.ok(answer, `${what} is not in the document: ${reply.text}`)
-    this.seen.add(what)
-    for (const name of Object.keys(answer.headers ?? {})) {
-      const isOptional = /^(RateLimit-|Idempotency-Replayed|ETag|Link)/.test(name) && reply.status >= 400
-      const isOfSome =
+    const label = `${operation.operationId} ${response.status}`
+    const responseSpec = operation.responses[response.status]
+    assert.ok(responseSpec, `${label} is not in the document: ${response.text}`)
+    this.observedResponses.add(label)
+    for (const name of Object.keys(responseSpec.headers ?? {})) {
+      const isOptional = /^(RateLimit-|Idempotency-Replayed|ETag|Link)/.test(name) && response.status >= 400
+      const isConditional =
         /^(Link|Idempotency-Replayed)$/.test(name) ||
-        (name === 'Retry-After' && reply.status === 409) ||
+        (name === 'Retry-After' && response.status === 409) ||
         // A role on the list is no matter of the token.
-        (name === 'WWW-Authenticate' && reply.status === 403)
-      if (!isOptional && !isOfSome) {
-        assert.ok(reply.headers[name.toLowerCase()] !== undefined, `${what} without ${name}`)
+        (name === 'WWW-Authenticate' && response.status === 403)
+      if (!isOptional && !isConditional) {
+        assert.ok(response.headers[name.toLowerCase()] !== undefined, `${label} without ${name}`)
       }
     }
     if (method === 'HEAD') return
-    if (!answer.content) return assert.equal(reply.text, '', what)
-    const media = answer.content[type]
-    assert.ok(media, `${what} is ${type}`)
-    if ('format' in media.schema && media.schema.format === 'binary') return assert.ok(reply.bytes > 0, what)
-    await assertMatches(document, media.schema, reply.json(), what)
+    if (!responseSpec.content) return assert.equal(response.text, '', label)
+    const media = responseSpec.content[type]
+    assert.ok(media, `${label} is ${type}`)
+    if ('format' in media.schema && media.schema.format === 'binary') return assert.ok(response.bytes > 0, label)
+    await assertMatches(document, media.schema, response.json(), label)
   }
 }
 
-type Check = (schema: object) => ValidateFunction
+type SchemaCompiler = (schema: object) => ValidateFunction
 
-const checks = new WeakMap<Document, Promise<Check>>()
+const compilers = new WeakMap<OpenApiDocument, Promise<SchemaCompiler>>()
 
 /** Loaded here, as it takes a while and few tests need it; each schema is compiled once. */
-async function checkFor({ components }: Document): Promise<Check> {
+async function createSchemaCompiler({ components }: OpenApiDocument): Promise<SchemaCompiler> {
   const { Ajv2020 } = await import('ajv/dist/2020.js')
   const ajv = new Ajv2020({ strict: false, allErrors: true, validateFormats: false })
   ajv.addSchema({ $id: 'doc:', components })
@@ -125,40 +131,44 @@ async function checkFor({ components }: Document): Promise<Check> {
   }
 }
 
-async function assertMatches(document: Document, schema: object, value: unknown, what: string): Promise<void> {
-  const check = checks.get(document) ?? checkFor(document)
-  checks.set(document, check)
-  const validate = (await check)(schema)
+async function assertMatches(document: OpenApiDocument, schema: object, value: unknown, label: string): Promise<void> {
+  const compile = compilers.get(document) ?? createSchemaCompiler(document)
+  compilers.set(document, compile)
+  const validate = (await compile)(schema)
   if (validate(value)) return
   const errors = (validate.errors ?? []).map(({ instancePath, message }) => `${instancePath} ${message}`)
-  assert.fail(`${what}: ${errors.join(', ')} in ${JSON.stringify(value)}`)
+  assert.fail(`${label}: ${errors.join(', ')} in ${JSON.stringify(value)}`)
 }
 
 /** What `carrinho token add` does, without starting a process for it: tests make many tokens. */
-export async function tokenFor(
+export async function createApiToken(
   { database }: Pick<Site, 'database'>,
   email: string,
   scope: 'read' | 'write' = 'read'
 ): Promise<string> {
-  const [{ readDatabaseConfig }, { openStore }, { noEvents }, { tokenRules }] = await Promise.all([
+  const [{ readAdminCommandConfig }, { openStore }, { NOOP_STORE_EVENTS }, { createTokenService }] = await Promise.all([
     import('../../src/config/config.ts'),
     import('../../src/open-store.ts'),
     import('../../src/store/events.ts'),
     import('../../src/accounts/tokens/service.ts')
   ])
-  const store = await openStore(readDatabaseConfig(database.env), noEvents)
+  const store = await openStore(readAdminCommandConfig(database.env), NOOP_STORE_EVENTS)
   try {
-    const account = await store.accounts.findByEmailKey(store.begin(), email.toLowerCase())
+    const account = await store.accounts.findByEmailKey(store.createSession(), email.toLowerCase())
     assert.ok(account, `nobody has ${email}`)
-    const made = await tokenRules(store).make(store.begin(), account.id, { name: 'test', scope, days: 90 })
-    assert.ok(typeof made !== 'string', String(made))
-    return made.token
+    const created = await createTokenService(store).create(store.createSession(), account.id, {
+      name: 'test',
+      scope,
+      days: 90
+    })
+    assert.ok(typeof created !== 'string', String(created))
+    return created.token
   } finally {
     await store.dialect.close(0)
   }
 }
 
-interface ProblemAnswer {
+interface ProblemDetails {
   type: string
   code: string
   status: number
@@ -168,10 +178,10 @@ interface ProblemAnswer {
 }
 
 /** That an answer is this problem; what it says. */
-export function assertProblem(reply: Reply, status: number, code: string): ProblemAnswer {
-  assert.equal(reply.status, status, reply.text)
-  assert.match(reply.headers['content-type'] ?? '', /^application\/problem\+json/)
-  const problem = reply.json() as ProblemAnswer
+export function assertProblem(response: TestResponse, status: number, code: string): ProblemDetails {
+  assert.equal(response.status, status, response.text)
+  assert.match(response.headers['content-type'] ?? '', /^application\/problem\+json/)
+  const problem = response.json() as ProblemDetails
   assert.equal(problem.code, code)
   assert.equal(problem.status, status)
   return problem

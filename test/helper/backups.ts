@@ -2,10 +2,10 @@ import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
 import { closeSync, copyFileSync, mkdirSync, openSync } from 'node:fs'
 import { join } from 'node:path'
-import { freshDatabase, type TestDatabase } from './databases.ts'
+import { createTestDatabase, type TestDatabase } from './databases.ts'
 import { type Engine, skipUnlessInCi } from './engines.ts'
-import { cli, cliFile } from './processes.ts'
-import { type Scope, tempFolder } from './scope.ts'
+import { CLI_PATH, runCli } from './processes.ts'
+import { createTempFolder, type Scope } from './scope.ts'
 
 /** What docs/operating.md tells operators to type, for the server that a URL names. */
 const commands = {
@@ -26,7 +26,7 @@ export const mariadbOptions = (url: URL) => [
   '--default-character-set=utf8mb4'
 ]
 
-export function runWithFiles(
+export function runWithRedirects(
   command: string[],
   env: NodeJS.ProcessEnv,
   files: { stdin?: string; stdout?: string }
@@ -42,17 +42,17 @@ export function runWithFiles(
 /** Why no backup of such a database can be made here; undefined when it can. */
 export function skipWithoutBackup(engine: Engine): string | undefined {
   const program = { sqlite: process.execPath, mariadb: 'mariadb-dump', postgres: 'pg_dump' }[engine]
-  const isThere = spawnSync(program, ['--version']).status === 0
-  return skipUnlessInCi(isThere ? undefined : `${program} is not on this machine`)
+  const isInstalled = spawnSync(program, ['--version']).status === 0
+  return skipUnlessInCi(isInstalled ? undefined : `${program} is not on this machine`)
 }
 
 /** Another database, into which a backup of this one was put. `program` is the release that backs up an embedded one. */
-export async function restoredBackup(t: Scope, database: TestDatabase, program = cliFile): Promise<TestDatabase> {
+export async function backUpAndRestore(t: Scope, database: TestDatabase, cliPath = CLI_PATH): Promise<TestDatabase> {
   const { engine } = database
-  const file = join(await tempFolder(t), 'backup')
-  const restored = await freshDatabase(t, engine, { migrate: false })
+  const file = join(await createTempFolder(t), 'backup')
+  const restored = await createTestDatabase(t, engine, { migrate: false })
   if (engine === 'sqlite') {
-    const { code, stderr } = await cli(['backup', file], database.env, '', program)
+    const { code, stderr } = await runCli(['backup', file], database.env, '', cliPath)
     assert.equal(code, 0, stderr)
     const folder = String(restored.env.DATA_DIR)
     mkdirSync(folder)
@@ -62,7 +62,7 @@ export async function restoredBackup(t: Scope, database: TestDatabase, program =
   }
   const from = new URL(String(database.url))
   const env = { ...process.env, MYSQL_PWD: from.password }
-  runWithFiles(commands[engine].dump(from), env, { stdout: file })
-  runWithFiles(commands[engine].restore(new URL(String(restored.url))), env, { stdin: file })
+  runWithRedirects(commands[engine].dump(from), env, { stdout: file })
+  runWithRedirects(commands[engine].restore(new URL(String(restored.url))), env, { stdin: file })
   return restored
 }

@@ -2,12 +2,12 @@ import assert from 'node:assert/strict'
 import { randomBytes } from 'node:crypto'
 import http from 'node:http'
 import https from 'node:https'
-import { formsOfList, type PageForm, readForms } from '../../lab/workload/forms.ts'
+import { type PageForm, parseForms, parseListPageForms } from '../../lab/workload/forms.ts'
 import { findInput, findTags, visibleText } from './html.ts'
-import { type Reply, type RequestOptions, request, type SentHeaders } from './requests.ts'
+import { type RequestHeaders, type RequestOptions, request, type TestResponse } from './requests.ts'
 import { defer, type Scope } from './scope.ts'
 
-export const sessionCookie = 'carrinho_session'
+export const SESSION_COOKIE_NAME = 'carrinho_session'
 
 export interface Item {
   id: string | number
@@ -37,8 +37,8 @@ let clientCount = 0
 
 /** Unique within the process. Each octet has three digits, so that no address is a prefix of another. */
 function nextClientAddress(): string {
-  const number = clientCount++
-  const octets = [number / 10_000, number / 100, number].map(part => 100 + (Math.floor(part) % 100))
+  const index = clientCount++
+  const octets = [index / 10_000, index / 100, index].map(part => 100 + (Math.floor(part) % 100))
   return `10.${octets.join('.')}`
 }
 
@@ -51,7 +51,7 @@ export class Client {
   page = ''
   readonly #agent: http.Agent
   /** From which an item was added: another one needs another key. */
-  #usedPage = ''
+  #lastSubmittedPage = ''
 
   constructor(t: Scope, server: { url: string }) {
     this.url = server.url
@@ -64,42 +64,42 @@ export class Client {
     this.url = server.url
   }
 
-  async send(method: string, path: string, options: RequestOptions = {}): Promise<Reply> {
-    const headers: SentHeaders = {
+  async send(method: string, path: string, options: RequestOptions = {}): Promise<TestResponse> {
+    const headers: RequestHeaders = {
       accept: 'text/html,application/xhtml+xml',
       'x-forwarded-for': this.address,
       ...options.headers
     }
     if (this.cookies.size > 0) headers.cookie = [...this.cookies].map(([name, value]) => `${name}=${value}`).join('; ')
     if (method !== 'GET') headers.origin ??= this.url
-    const reply = await request(`${this.url}${path}`, { ...options, method, headers, agent: this.#agent })
-    for (const line of reply.headers['set-cookie'] ?? []) this.#keepCookie(line)
-    if (reply.headers['content-type']?.includes('text/html')) this.page = reply.text
-    return reply
+    const response = await request(`${this.url}${path}`, { ...options, method, headers, agent: this.#agent })
+    for (const line of response.headers['set-cookie'] ?? []) this.#storeCookie(line)
+    if (response.headers['content-type']?.includes('text/html')) this.page = response.text
+    return response
   }
 
-  #keepCookie(line: string): void {
+  #storeCookie(line: string): void {
     const [pair = '', ...attributes] = line.split(';').map(part => part.trim())
     const name = pair.slice(0, pair.indexOf('='))
     const value = pair.slice(pair.indexOf('=') + 1)
-    const isGone = attributes.some(attribute => {
+    const isExpired = attributes.some(attribute => {
       const [key = '', setting = ''] = attribute.toLowerCase().split('=')
       return (key === 'max-age' && Number(setting) <= 0) || (key === 'expires' && Date.parse(setting) <= Date.now())
     })
-    if (isGone || value === '') this.cookies.delete(name)
+    if (isExpired || value === '') this.cookies.delete(name)
     else this.cookies.set(name, value)
   }
 
-  get(path: string, headers?: Record<string, string>): Promise<Reply> {
+  get(path: string, headers?: Record<string, string>): Promise<TestResponse> {
     return this.send('GET', path, { headers })
   }
 
-  getJson(path: string): Promise<Reply> {
+  getJson(path: string): Promise<TestResponse> {
     return this.get(path, { accept: 'application/json' })
   }
 
   /** Exactly these fields, nothing added. */
-  postRaw(path: string, form: Form, headers: Record<string, string> = {}): Promise<Reply> {
+  postRaw(path: string, form: Form, headers: Record<string, string> = {}): Promise<TestResponse> {
     return this.send('POST', path, {
       headers: { 'content-type': 'application/x-www-form-urlencoded', ...headers },
       body: new URLSearchParams(form).toString()
@@ -107,12 +107,12 @@ export class Client {
   }
 
   /** These fields with the last page's CSRF token, as the form on it would send them. */
-  post(path: string, form: Record<string, string> = {}, headers: Record<string, string> = {}): Promise<Reply> {
+  post(path: string, form: Record<string, string> = {}, headers: Record<string, string> = {}): Promise<TestResponse> {
     const csrf_token = this.csrf()
     return this.postRaw(path, { ...(csrf_token ? { csrf_token } : {}), ...form }, headers)
   }
 
-  postJson(path: string, body: unknown, headers: Record<string, string> = {}): Promise<Reply> {
+  postJson(path: string, body: unknown, headers: Record<string, string> = {}): Promise<TestResponse> {
     return this.send('POST', path, {
       headers: {
         'content-type': 'application/json',
@@ -135,13 +135,13 @@ export class Client {
 
   async signup(account: Account = newAccount()): Promise<Account> {
     await this.get('/signup')
-    const reply = await this.post('/signup', { ...account })
-    assert.equal(reply.status, 303, `signing up: ${visibleText(reply.text)}`)
+    const response = await this.post('/signup', { ...account })
+    assert.equal(response.status, 303, `signing up: ${visibleText(response.text)}`)
     return account
   }
 
   /** Sends the login form and returns its answer, whatever it is. */
-  async tryLogin({ email, password }: { email: string; password: string }, next?: string): Promise<Reply> {
+  async tryLogin({ email, password }: { email: string; password: string }, next?: string): Promise<TestResponse> {
     const path = next === undefined ? '/login' : `/login?next=${encodeURIComponent(next)}`
     await this.get(path)
     const field = this.hidden('next')
@@ -149,48 +149,48 @@ export class Client {
   }
 
   async login(account: { email: string; password: string }): Promise<void> {
-    const reply = await this.tryLogin(account)
-    assert.equal(reply.status, 303, `logging in: ${visibleText(reply.text)}`)
+    const response = await this.tryLogin(account)
+    assert.equal(response.status, 303, `logging in: ${visibleText(response.text)}`)
   }
 
   async logout(): Promise<void> {
     await this.get('/logout')
-    const reply = await this.post('/logout')
-    assert.equal(reply.status, 303)
+    const response = await this.post('/logout')
+    assert.equal(response.status, 303)
   }
 
   async isSignedIn(): Promise<boolean> {
-    const reply = await this.get('/carrinho/')
-    assert.ok([200, 302].includes(reply.status), `the list answered ${reply.status}`)
-    return reply.status === 200
+    const response = await this.get('/carrinho/')
+    assert.ok([200, 302].includes(response.status), `the list answered ${response.status}`)
+    return response.status === 200
   }
 
   /** Sends the form of one item, opening the list for it where needed. `extra`: other fields of it, or another `operation`. */
-  async addItem(item: Partial<Item> = {}, extra: Record<string, string> = {}): Promise<Reply> {
-    let form = this.page === this.#usedPage ? undefined : findForm(this, 'add')
+  async addItem(item: Partial<Item> = {}, extra: Record<string, string> = {}): Promise<TestResponse> {
+    let form = this.page === this.#lastSubmittedPage ? undefined : findForm(this, 'add')
     if (!form) {
-      const opened = await this.get('/carrinho/')
+      const listResponse = await this.get('/carrinho/')
       form = findForm(this, 'add')
       // Whoever does not get the list has no form to send.
-      if (!form) return opened
+      if (!form) return listResponse
     }
     const { page } = this
-    const reply = await this.postRaw(form.action, { ...filledIn(form, typedFields(item)), ...extra })
-    if (reply.status === 303) this.#usedPage = page
-    return reply
+    const response = await this.postRaw(form.action, { ...fillForm(form, toItemFields(item)), ...extra })
+    if (response.status === 303) this.#lastSubmittedPage = page
+    return response
   }
 
   async items(): Promise<Item[]> {
-    const reply = await this.getJson('/carrinho/')
-    assert.equal(reply.status, 200, `the list answered ${reply.status}: ${reply.text}`)
-    return (reply.json() as { items: Item[] }).items
+    const response = await this.getJson('/carrinho/')
+    assert.equal(response.status, 200, `the list answered ${response.status}: ${response.text}`)
+    return (response.json() as { items: Item[] }).items
   }
 }
 
 /** Each is on the list once, and was added to once. */
 export function assertAddedOnce(items: Item[], quantity: number): void {
-  const wrong = items.filter(({ quantidade }) => quantidade !== quantity)
-  assert.deepEqual(wrong, [], 'added twice')
+  const mismatched = items.filter(({ quantidade }) => quantidade !== quantity)
+  assert.deepEqual(mismatched, [], 'added twice')
   const names = items.map(({ tipo }) => tipo)
   assert.deepEqual([...new Set(names)], names, 'there more than once')
 }
@@ -203,7 +203,7 @@ export async function signedIn(t: Scope, server: { url: string }): Promise<Clien
   return Object.assign(client, { account })
 }
 
-const typedFields = ({ tipo = 'Laranjas', quantidade = 5, local = 'Mercado' }: Partial<Item>) => ({
+const toItemFields = ({ tipo = 'Laranjas', quantidade = 5, local = 'Mercado' }: Partial<Item>) => ({
   product_type: tipo,
   quantity: String(quantidade),
   local
@@ -211,34 +211,34 @@ const typedFields = ({ tipo = 'Laranjas', quantidade = 5, local = 'Mercado' }: P
 
 /** Of the page that was read last, as it is once its scripts have run. */
 const findForm = (client: Client, id: 'add' | 'quick'): PageForm | undefined =>
-  formsOfList(client.page, true).find(form => form.id === id)
+  parseListPageForms(client.page, true).find(form => form.id === id)
 
 function getForm(client: Client, id: 'add' | 'quick'): PageForm {
   return findForm(client, id) ?? assert.fail(`the page that was read last has no form "${id}"`)
 }
 
 /** All that a form sends with this written in it: what it has hidden comes along. None of these has a name twice. */
-const filledIn = (form: PageForm, typed: Record<string, string> = {}) =>
-  form.press(typed).form as Record<string, string>
+const fillForm = (form: PageForm, values: Record<string, string> = {}) =>
+  form.buildSubmission(values).form as Record<string, string>
 
 /** What is sent for one item with a field for each thing. What is to buy already, by that name, unit and shop, stays as it is. */
-export const additionForm = (client: Client, item: Partial<Item> = {}): Record<string, string> =>
-  filledIn(getForm(client, 'add'), typedFields(item))
+export const addItemForm = (client: Client, item: Partial<Item> = {}): Record<string, string> =>
+  fillForm(getForm(client, 'add'), toItemFields(item))
 
 /** What the list's page sends for items as one writes them, a line each. */
-export const quickForm = (client: Client, entry: string): Record<string, string> =>
-  filledIn(getForm(client, 'quick'), { entry })
+export const quickEntryForm = (client: Client, entry: string): Record<string, string> =>
+  fillForm(getForm(client, 'quick'), { entry })
 
 /** What the first releases' form sent, and programs still send. Each addition is a row of its own: one that is done twice is seen. */
-export function firstReleasesForm(client: Client, item: Partial<Item> = {}): Record<string, string> {
-  const { csrf_token = '', operation = '' } = additionForm(client)
-  return { csrf_token, operation, ...typedFields(item) }
+export function legacyAddForm(client: Client, item: Partial<Item> = {}): Record<string, string> {
+  const { csrf_token = '', operation = '' } = addItemForm(client)
+  return { csrf_token, operation, ...toItemFields(item) }
 }
 
 /** The page that answered has a form of one item with all that was sent. Returns what that form sends. */
-export function assertKept(client: Client, sent: Record<string, string>): Record<string, string> {
-  const form = readForms(client.page, true).find(each => each.has('product_type'))
-  const kept = filledIn(form ?? assert.fail('the page has no form to send again'))
-  assert.deepEqual(kept, { ...sent, csrf_token: kept.csrf_token })
-  return kept
+export function assertFormPreserved(client: Client, sent: Record<string, string>): Record<string, string> {
+  const form = parseForms(client.page, true).find(candidate => candidate.has('product_type'))
+  const preserved = fillForm(form ?? assert.fail('the page has no form to send again'))
+  assert.deepEqual(preserved, { ...sent, csrf_token: preserved.csrf_token })
+  return preserved
 }

@@ -1,27 +1,27 @@
 import type { TestDatabase } from './databases.ts'
 
-const copied = {
+const COPIED_COLUMNS = {
   clientes: ['id_cliente', 'nome', 'email', 'password', 'email_key'],
   sessions: ['id_hash', 'customer_id', 'created_at', 'last_seen_at', 'expires_at', 'made_on', 'user_agent', 'address']
 }
 
 /** Gives another node the accounts and sessions of this one. */
 export async function copyAccounts(from: TestDatabase, to: TestDatabase): Promise<void> {
-  for (const [table, columns] of Object.entries(copied)) {
+  for (const [table, columns] of Object.entries(COPIED_COLUMNS)) {
     for (const row of await from.query(`select ${columns.join(', ')} from ${table}`)) {
-      const places = columns.map((_, index) => (to.engine === 'postgres' ? `$${index + 1}` : '?'))
+      const placeholders = columns.map((_, index) => (to.engine === 'postgres' ? `$${index + 1}` : '?'))
       await to.query(
-        `insert into ${table} (${columns.join(', ')}) values (${places.join(', ')})`,
+        `insert into ${table} (${columns.join(', ')}) values (${placeholders.join(', ')})`,
         columns.map(column => row[column])
       )
     }
   }
 }
 
-const addressOf = ({ url }: TestDatabase) => new URL(url ?? '').host
+const getHost = ({ url }: TestDatabase) => new URL(url ?? '').host
 
 /** As in front of a cluster: each connection leads to the next node. */
-export const inTurn = (port: number, nodes: TestDatabase[]) => `
+export const roundRobinConfig = (port: number, nodes: TestDatabase[]) => `
 defaults
   mode tcp
   timeout connect 1s
@@ -30,5 +30,5 @@ defaults
 listen database
   bind 127.0.0.1:${port}
   balance roundrobin
-${nodes.map((node, index) => `  server node${index} ${addressOf(node)}`).join('\n')}
+${nodes.map((node, index) => `  server node${index} ${getHost(node)}`).join('\n')}
 `

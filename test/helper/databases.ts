@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto'
 import { join } from 'node:path'
 import { adminUrls, type Engine } from './engines.ts'
 import type { Env } from './processes.ts'
-import { defer, type Scope, tempFolder } from './scope.ts'
+import { createTempFolder, defer, type Scope } from './scope.ts'
 
 export interface TestDatabase {
   engine: Engine
@@ -12,12 +12,12 @@ export interface TestDatabase {
   /** undefined for the embedded one. */
   url: string | undefined
   /** The same settings, reaching the database at another port of 127.0.0.1. */
-  envThrough(port: number): Env
+  envWithPort(port: number): Env
   query(sql: string, values?: unknown[]): Promise<Record<string, unknown>[]>
 }
 
 /** Of its server, on 127.0.0.1. */
-export const portOf = ({ url }: TestDatabase): number => Number(new URL(String(url)).port)
+export const getDatabasePort = ({ url }: TestDatabase): number => Number(new URL(String(url)).port)
 
 export async function adminQuery(engine: Engine, url: string, sql: string, values: unknown[] = []) {
   if (engine === 'mariadb') {
@@ -41,7 +41,7 @@ export async function adminQuery(engine: Engine, url: string, sql: string, value
   }
 }
 
-async function embeddedQuery(file: string, sql: string, values: unknown[] = []) {
+async function sqliteQuery(file: string, sql: string, values: unknown[] = []) {
   const { DatabaseSync } = await import('@photostructure/sqlite')
   const db = new DatabaseSync(file, { timeout: 5000 })
   try {
@@ -53,28 +53,28 @@ async function embeddedQuery(file: string, sql: string, values: unknown[] = []) 
 }
 
 /** The one secret of all test servers: any of them may be asked to verify what another signed. */
-export const sessionSecret = 'a secret that only the tests know 0123456789'
+export const TEST_SESSION_SECRET = 'a secret that only the tests know 0123456789'
 
 /**
  * A database of the test's own, gone when the test ends.
  * `options.migrate: false` leaves it empty; `options.create` adds to CREATE DATABASE, as in `character set latin1`;
  * `options.server` is the URL of a server of the test's own, with which it goes; `options.name` its name there.
  */
-export async function freshDatabase(
+export async function createTestDatabase(
   t: Scope,
   engine: Engine,
   options: { migrate?: boolean; create?: string; server?: string; name?: string } = {}
 ): Promise<TestDatabase> {
   if (engine === 'sqlite') {
-    const folder = await tempFolder(t)
+    const folder = await createTempFolder(t)
     const file = join(folder, 'data', 'carrinho.db')
     const env = { DATA_DIR: join(folder, 'data') }
     return {
       engine,
       env,
       url: undefined,
-      envThrough: () => assert.fail('the embedded database has no port'),
-      query: (sql, values) => embeddedQuery(file, sql, values)
+      envWithPort: () => assert.fail('the embedded database has no port'),
+      query: (sql, values) => sqliteQuery(file, sql, values)
     }
   }
   const adminUrl = options.server ?? adminUrls[engine]
@@ -85,16 +85,16 @@ export async function freshDatabase(
   await adminQuery(engine, adminUrl, `create database ${name} ${options.create ?? ''}`)
   if (!options.server)
     defer(t, () => adminQuery(engine, adminUrl, `drop database ${name}${engine === 'postgres' ? ' with (force)' : ''}`))
-  const envThrough = (port: number) => {
-    const other = new URL(url)
-    other.port = String(port)
-    return { DB_HOST: other.href, SESSION_SECRET: sessionSecret }
+  const envWithPort = (port: number) => {
+    const proxiedUrl = new URL(url)
+    proxiedUrl.port = String(port)
+    return { DB_HOST: proxiedUrl.href, SESSION_SECRET: TEST_SESSION_SECRET }
   }
   const database: TestDatabase = {
     engine,
-    env: envThrough(Number(url.port)),
+    env: envWithPort(Number(url.port)),
     url: url.href,
-    envThrough,
+    envWithPort,
     query: (sql, values) => adminQuery(engine, url.href, sql, values)
   }
   if (options.migrate !== false) await migrate(database.env)
@@ -103,13 +103,13 @@ export async function freshDatabase(
 
 /** What `carrinho migrate` does, without starting a process for it: tests make many databases. */
 export async function migrate(env: Env): Promise<void> {
-  const [{ readDatabaseConfig }, { noEvents }, { openDialect }, migrations] = await Promise.all([
+  const [{ readAdminCommandConfig }, { NOOP_STORE_EVENTS }, { openDialect }, migrations] = await Promise.all([
     import('../../src/config/config.ts'),
     import('../../src/store/events.ts'),
     import('../../src/open-store.ts'),
     import('../../src/store/migrations/migrate.ts')
   ])
-  const dialect = await openDialect(readDatabaseConfig(env), noEvents)
+  const dialect = await openDialect(readAdminCommandConfig(env), NOOP_STORE_EVENTS)
   try {
     await migrations.migrate(dialect)
   } finally {

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
 import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { root } from './processes.ts'
+import { REPO_ROOT } from './processes.ts'
 
 /** What docs/operating.md has people copy to this place: the file of docs/files that begins with its name. */
-export async function documentedFile(name: string): Promise<string> {
-  const folder = join(root, 'docs/files')
+export async function readDocumentedFile(name: string): Promise<string> {
+  const folder = join(REPO_ROOT, 'docs/files')
   const texts = await Promise.all((await readdir(folder)).map(file => readFile(join(folder, file), 'utf8')))
   return texts.find(text => text.startsWith(`# ${name}`)) ?? assert.fail(`docs/files has no ${name}`)
 }

@@ -3,24 +3,24 @@ import { execFile } from 'node:child_process'
 import { appendFile, chmod, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
-import { apacheArguments, apacheFile } from './apache.ts'
-import { documentedFile } from './documented-files.ts'
+import { apacheArguments, buildApacheConfig } from './apache.ts'
+import { readDocumentedFile } from './documented-files.ts'
 import { freePort } from './ports.ts'
-import { startProxy } from './proxy-process.ts'
-import { type Scope, tempFolder } from './scope.ts'
+import { startProxyProcess } from './proxy-process.ts'
+import { createTempFolder, type Scope } from './scope.ts'
 
 const run = promisify(execFile)
 
 /** Lets a file of docs/files be tried here: its ports, its host, its web servers and its certificate are this test's. */
-interface Here {
+interface LocalSetup {
   folder: string
   http: number
   https: number
   server: { port: number }
 }
 
-async function adapted(name: string, { folder, http, https, server }: Here): Promise<string> {
-  const text = await documentedFile(name)
+async function readAdaptedConfig(name: string, { folder, http, https, server }: LocalSetup): Promise<string> {
+  const text = await readDocumentedFile(name)
   return text
     .replace(/(bind :|listen |\*:)(80|443)\b/g, (_, before: string, port: string) => {
       const address = before === '*:' ? before : `${before.replace(':', '')}127.0.0.1:`
@@ -32,62 +32,62 @@ async function adapted(name: string, { folder, http, https, server }: Here): Pro
 }
 
 /** What stands around the file on Debian, and the program's arguments. Each compresses what it may. */
-const around = {
-  async haproxy(here: Here) {
-    const text = await adapted('/etc/haproxy/haproxy.cfg', here)
+const configBuilders = {
+  async haproxy(setup: LocalSetup) {
+    const text = await readAdaptedConfig('/etc/haproxy/haproxy.cfg', setup)
     const defaults = ['mode http', 'timeout connect 5s', 'timeout client 50s', 'timeout server 50s']
     return { text: ['defaults', ...defaults, text].join('\n'), args: (file: string) => ['-db', '-f', file] }
   },
-  async nginx(here: Here) {
-    const text = await adapted('/etc/nginx/conf.d/carrinho.conf', here)
+  async nginx(setup: LocalSetup) {
+    const text = await readAdaptedConfig('/etc/nginx/conf.d/carrinho.conf', setup)
     const paths = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map(
-      it => `${it}_temp_path ${here.folder}/${it};`
+      kind => `${kind}_temp_path ${setup.folder}/${kind};`
     )
     return {
-      text: `daemon off; pid ${here.folder}/pid; events {}
+      text: `daemon off; pid ${setup.folder}/pid; events {}
 http { access_log off; gzip on; gzip_types *; ${paths.join(' ')}
 ${text}}`,
       args: (file: string) => ['-c', file, '-e', 'stderr']
     }
   },
-  async apache(here: Here) {
-    const site = await adapted('/etc/apache2/sites-available/carrinho.conf', here)
+  async apache(setup: LocalSetup) {
+    const site = await readAdaptedConfig('/etc/apache2/sites-available/carrinho.conf', setup)
     const modules = /a2enmod ([\w ]+\w)/.exec(site)?.[1]?.split(' ') ?? []
-    const text = await apacheFile({ folder: here.folder, ports: [here.http, here.https], modules, site })
+    const text = await buildApacheConfig({ folder: setup.folder, ports: [setup.http, setup.https], modules, site })
     return { text, args: apacheArguments }
   },
-  async caddy(here: Here) {
-    const text = await adapted('/etc/caddy/Caddyfile', here)
+  async caddy(setup: LocalSetup) {
+    const text = await readAdaptedConfig('/etc/caddy/Caddyfile', setup)
     return {
       // It would ask an authority for a certificate.
       text: `{
   admin off
   auto_https disable_certs
   default_bind 127.0.0.1
-  http_port ${here.http}
-  https_port ${here.https}
+  http_port ${setup.http}
+  https_port ${setup.https}
 }
-${text.replace(/^localhost \{$/m, `$&\n  tls ${here.folder}/carrinho.pem ${here.folder}/carrinho.key\n  encode gzip`)}`,
+${text.replace(/^localhost \{$/m, `$&\n  tls ${setup.folder}/carrinho.pem ${setup.folder}/carrinho.key\n  encode gzip`)}`,
       args: (file: string) => ['run', '--adapter', 'caddyfile', '--config', file]
     }
   }
 }
 
-export type DocumentedProxy = keyof typeof around
-export const documentedProxies = Object.keys(around) as DocumentedProxy[]
+export type DocumentedProxy = keyof typeof configBuilders
+export const documentedProxies = Object.keys(configBuilders) as DocumentedProxy[]
 
 /** The proxy as docs/operating.md sets it up, before this web server, which is both of its; `url` is that of its TLS. */
 export async function startDocumentedProxy(
   t: Scope,
   name: DocumentedProxy,
-  server: Here['server']
+  server: LocalSetup['server']
 ): Promise<{ url: string; plainUrl: string; logs: string[] }> {
   const program = process.env[`CARRINHO_TEST_${name.toUpperCase()}`]
   assert.ok(program, `no ${name} to test with`)
-  const folder = await tempFolder(t)
+  const folder = await createTempFolder(t)
   // Some of them serve as another user.
   await chmod(folder, 0o755)
-  const here = { folder, http: await freePort(), https: await freePort(), server }
+  const setup = { folder, http: await freePort(), https: await freePort(), server }
   const [key, certificate] = [join(folder, 'carrinho.key'), join(folder, 'carrinho.pem')]
   await run('openssl', [
     ...['req', '-x509', '-newkey', 'rsa:2048', '-nodes', '-days', '2', '-subj', '/CN=localhost'],
@@ -95,10 +95,10 @@ export async function startDocumentedProxy(
   ])
   // HAProxy wants both in one file; the others take the certificate out of it.
   await appendFile(certificate, await readFile(key))
-  const { text, args } = await around[name](here)
+  const { text, args } = await configBuilders[name](setup)
   const file = join(folder, 'config')
   await writeFile(file, text)
   const env = { PATH: process.env.PATH, HOME: folder }
-  const { logs } = await startProxy(t, [program, ...args(file)], [here.http, here.https], env)
-  return { url: `https://localhost:${here.https}`, plainUrl: `http://localhost:${here.http}`, logs }
+  const { logs } = await startProxyProcess(t, [program, ...args(file)], [setup.http, setup.https], env)
+  return { url: `https://localhost:${setup.https}`, plainUrl: `http://localhost:${setup.http}`, logs }
 }

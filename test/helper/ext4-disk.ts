@@ -3,7 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import type { TestContext } from 'node:test'
 import { skipUnlessInCi } from './engines.ts'
-import { defer, tempFolder } from './scope.ts'
+import { createTempFolder, defer } from './scope.ts'
 
 const run = (command: string, ...args: string[]): string => {
   const { status, stdout, stderr, error } = spawnSync(command, args, { encoding: 'utf8' })
@@ -26,8 +26,8 @@ export interface Ext4Disk {
 }
 
 /** An ext4 file system in a file, gone when the test ends. Where none can be mounted the test is skipped, in CI an error. */
-export async function ext4Disk(t: TestContext): Promise<Ext4Disk | undefined> {
-  const base = await tempFolder(t)
+export async function mountExt4Disk(t: TestContext): Promise<Ext4Disk | undefined> {
+  const base = await createTempFolder(t)
   const image = join(base, 'image')
   const folder = join(base, 'disk')
   mkdirSync(folder)
@@ -40,22 +40,22 @@ export async function ext4Disk(t: TestContext): Promise<Ext4Disk | undefined> {
     t.skip(skipUnlessInCi(`no ext4 to mount: ${(error as Error).message}`))
     return undefined
   }
-  const isLocked = new Set<string>()
+  const lockedFiles = new Set<string>()
   let isFrozen = false
   const thaw = () => {
     if (isFrozen) run('fsfreeze', '--unfreeze', folder)
     isFrozen = false
   }
-  const mark = (sign: '+i' | '-i', names: string[]) => {
+  const setImmutable = (sign: '+i' | '-i', names: string[]) => {
     for (const name of names) {
       run('chattr', sign, join(folder, name))
-      if (sign === '+i') isLocked.add(name)
-      else isLocked.delete(name)
+      if (sign === '+i') lockedFiles.add(name)
+      else lockedFiles.delete(name)
     }
   }
   defer(t, () => {
     thaw()
-    mark('-i', [...isLocked])
+    setImmutable('-i', [...lockedFiles])
     run('umount', '--lazy', folder)
   })
   return {
@@ -67,8 +67,8 @@ export async function ext4Disk(t: TestContext): Promise<Ext4Disk | undefined> {
       isFrozen = true
     },
     thaw,
-    lock: (...names) => mark('+i', names),
-    unlock: (...names) => mark('-i', names),
+    lock: (...names) => setImmutable('+i', names),
+    unlock: (...names) => setImmutable('-i', names),
     repair() {
       run('umount', folder)
       spawnSync('e2fsck', ['-fy', image])

@@ -1,103 +1,103 @@
 import assert from 'node:assert/strict'
 import { afterEach, beforeEach } from 'node:test'
-import type { Answer, Connection } from '../../src/store/connection.ts'
-import { noEvents } from '../../src/store/events.ts'
+import type { DbConnection, QueryResult } from '../../src/store/connection.ts'
+import { NOOP_STORE_EVENTS } from '../../src/store/events.ts'
 import { ConnectionLost, StatementTimeout } from '../../src/store/pool/errors.ts'
-import { Pool, type PoolOptions } from '../../src/store/pool/pool.ts'
+import { ConnectionPool, type ConnectionPoolOptions } from '../../src/store/pool/pool.ts'
 import { ManualClock } from './manual-clock.ts'
 
 /** A connection to nowhere, whose behaviour each test decides: what is tested here is the pool's, not a database's. */
-export class FakeConnection implements Connection {
+export class FakeConnection implements DbConnection {
   readonly node: string
   readonly role = 'primary'
-  readonly isCausal = false
+  readonly hasCausalReads = false
   checks = 0
   isDead = false
-  answersChecks = true
+  passesChecks = true
   /** The node is frozen: what it is asked it never answers. */
-  isSilent = false
-  #gone = false
-  #listener = () => {}
-  #fail = (_error: Error) => {}
+  isUnresponsive = false
+  #isClosed = false
+  #onClose = () => {}
+  #rejectPending = (_error: Error) => {}
 
   constructor(node: string) {
     this.node = node
   }
 
   async run() {
-    if (!this.isSilent) return { rows: [], affectedRows: 0 }
-    return new Promise<Answer>((_resolve, reject) => {
-      this.#fail = reject
+    if (!this.isUnresponsive) return { rows: [], affectedRows: 0 }
+    return new Promise<QueryResult>((_resolve, reject) => {
+      this.#rejectPending = reject
     })
   }
 
   async check(timeoutMs: number) {
     this.checks++
-    if (!this.answersChecks) throw new Error('no answer')
-    if (!this.isSilent) return
+    if (!this.passesChecks) throw new Error('no answer')
+    if (!this.isUnresponsive) return
     await clock.sleep(timeoutMs)
     this.destroy()
     throw new StatementTimeout(timeoutMs)
   }
 
-  async describe() {
+  async fetchNodeInfo() {
     return { node: this.node, role: this.role, version: '', clusterSize: 1 }
   }
 
   isClosed() {
-    return this.#gone
+    return this.#isClosed
   }
 
   destroy() {
-    this.#gone = true
+    this.#isClosed = true
     this.isDead = true
-    this.#fail(new ConnectionLost(new Error('destroyed')))
+    this.#rejectPending(new ConnectionLost(new Error('destroyed')))
   }
 
   onClose(listener: () => void) {
-    this.#listener = listener
+    this.#onClose = listener
   }
 
-  breaks() {
-    this.#gone = true
-    this.#listener()
+  simulateClose() {
+    this.#isClosed = true
+    this.#onClose()
   }
 }
 
-interface FakeOptions extends Partial<PoolOptions<Connection>> {
+interface FakePoolOptions extends Partial<ConnectionPoolOptions<DbConnection>> {
   /** Where the n-th connection leads, from 0. */
-  nodeOf?: (n: number) => string
+  nodeForConnection?: (n: number) => string
 }
 
-export const never = 1_000_000
+export const NEVER_MS = 1_000_000
 
 export let clock: ManualClock
 beforeEach(() => {
   clock = new ManualClock()
 })
 
-const pools: Pool<Connection>[] = []
+const pools: ConnectionPool<DbConnection>[] = []
 // Also after a failure: a pool that goes on trying would keep the process.
-afterEach(async () => void (await inTime(Promise.all(pools.splice(0).map(pool => pool.close(0))))))
+afterEach(async () => void (await advanceUntilSettled(Promise.all(pools.splice(0).map(pool => pool.close(0))))))
 
-export function makePool({ nodeOf = n => `node${n + 1}`, ...options }: FakeOptions = {}) {
+export function createFakePool({ nodeForConnection = n => `node${n + 1}`, ...options }: FakePoolOptions = {}) {
   const connections: FakeConnection[] = []
-  const pool = new Pool<Connection>({
+  const pool = new ConnectionPool<DbConnection>({
     connect: async () => {
-      const connection = new FakeConnection(nodeOf(connections.length))
+      const connection = new FakeConnection(nodeForConnection(connections.length))
       connections.push(connection)
       return connection
     },
-    events: noEvents,
-    size: 2,
-    keep: 0,
+    events: NOOP_STORE_EVENTS,
+    maxSize: 2,
+    minSize: 0,
     queueLimit: 2,
     checkAfterIdleMs: 1000,
-    checkMs: 50,
+    checkTimeoutMs: 50,
     maxAgeMs: 60_000,
-    lateAfterMs: never,
-    beatMs: never,
-    silentMs: 50,
+    lateAfterMs: NEVER_MS,
+    heartbeatIntervalMs: NEVER_MS,
+    unresponsiveAfterMs: 50,
     clock,
     ...options
   })
@@ -106,26 +106,26 @@ export function makePool({ nodeOf = n => `node${n + 1}`, ...options }: FakeOptio
 }
 
 /** Opens `n` connections and gives all of them back. */
-export async function fillPool(pool: Pool<Connection>, n: number) {
-  const connections = await Promise.all(Array.from({ length: n }, () => pool.acquire(soon())))
+export async function fillPool(pool: ConnectionPool<DbConnection>, n: number) {
+  const connections = await Promise.all(Array.from({ length: n }, () => pool.acquire(deadlineInOneSecond())))
   for (const connection of connections) pool.release(connection)
 }
 
 /** Takes the trust in whatever is idle. */
-export function disturb(pool: Pool<Connection>) {
-  return pool.acquire(soon()).then(connection => pool.discard(connection, 'lost'))
+export function loseConnection(pool: ConnectionPool<DbConnection>) {
+  return pool.acquire(deadlineInOneSecond()).then(connection => pool.discard(connection, 'lost'))
 }
 
-export const soon = () => clock.now() + 1000
+export const deadlineInOneSecond = () => clock.now() + 1000
 
 /** What comes of it while time passes, up to a minute. */
-export async function inTime<T>(db: Promise<T>): Promise<T> {
-  let isOver = false
-  const over = () => {
-    isOver = true
+export async function advanceUntilSettled<T>(promise: Promise<T>): Promise<T> {
+  let isSettled = false
+  const onSettled = () => {
+    isSettled = true
   }
-  db.then(over, over)
-  for (let passed = 0; !isOver && passed < 60_000; passed += 10) await clock.advance(10)
-  assert.ok(isOver, 'it takes more than a minute')
-  return db
+  promise.then(onSettled, onSettled)
+  for (let elapsedMs = 0; !isSettled && elapsedMs < 60_000; elapsedMs += 10) await clock.advance(10)
+  assert.ok(isSettled, 'it takes more than a minute')
+  return promise
 }

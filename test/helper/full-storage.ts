@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict'
-import { additionForm, assertKept, type Client } from './client.ts'
+import { addItemForm, assertFormPreserved, type Client } from './client.ts'
 import { visibleText } from './html.ts'
-import { type Reply, request } from './requests.ts'
+import { request, type TestResponse } from './requests.ts'
 import type { TestServer } from './servers.ts'
 import { eventually } from './timeouts.ts'
 
 const english = { 'accept-language': 'en' }
 
-export interface RefusedForm {
+export interface RejectedAddition {
   /** What was acknowledged before. */
   added: string[]
   /** The fields of the page that came back. */
@@ -18,43 +18,43 @@ export interface RefusedForm {
  * Adds items until there is no room for one, and looks at that answer; at most `most`. Where a large write found no room a
  * smaller one may: those come after it, until they find none either.
  */
-export async function addUntilFull(client: Client, most: number): Promise<RefusedForm> {
+export async function addUntilFull(client: Client, maxItems: number): Promise<RejectedAddition> {
   const added: string[] = []
-  while (added.length < most) {
+  while (added.length < maxItems) {
     await client.get('/carrinho/', english)
     // Long ones, as a short one often finds room in a page that is there.
     const tipo = `${added.length} `.padEnd(20, '.') + '🥖'.repeat(100)
-    const sent = additionForm(client, { tipo, local: 'Praça'.padEnd(140, '.') })
-    const reply = await client.postRaw('/carrinho/', sent, english)
-    if (reply.status === 303) {
+    const sent = addItemForm(client, { tipo, local: 'Praça'.padEnd(140, '.') })
+    const response = await client.postRaw('/carrinho/', sent, english)
+    if (response.status === 303) {
       added.push(tipo)
       continue
     }
-    assertSaysFull(reply)
-    const form = assertKept(client, sent)
-    for (let n = 0; n < most; n++) {
+    assertStorageFullResponse(response)
+    const form = assertFormPreserved(client, sent)
+    for (let n = 0; n < maxItems; n++) {
       const small = { ...form, product_type: `small ${n}`, local: 'x', operation: `small-${n}` }
-      const answer = await client.postRaw('/carrinho/', small, { accept: 'application/json' })
-      if (answer.status !== 201) {
-        assertSaysFull(answer)
+      const smallResponse = await client.postRaw('/carrinho/', small, { accept: 'application/json' })
+      if (smallResponse.status !== 201) {
+        assertStorageFullResponse(smallResponse)
         return { added, form }
       }
       added.push(small.product_type)
     }
   }
-  return assert.fail(`${most} items were added, and there was room for each`)
+  return assert.fail(`${maxItems} items were added, and there was room for each`)
 }
 
-export function assertSaysFull(reply: Reply): void {
-  assert.equal(reply.status, 503, visibleText(reply.text).slice(0, 500))
-  assert.ok(Number(reply.headers['retry-after']) > 0, 'it says when to try again')
-  if (reply.headers['content-type']?.includes('json')) {
-    assert.equal((reply.json() as { error: string }).error, 'storage_full')
-  } else assert.match(visibleText(reply.text), /no room to save/)
+export function assertStorageFullResponse(response: TestResponse): void {
+  assert.equal(response.status, 503, visibleText(response.text).slice(0, 500))
+  assert.ok(Number(response.headers['retry-after']) > 0, 'it says when to try again')
+  if (response.headers['content-type']?.includes('json')) {
+    assert.equal((response.json() as { error: string }).error, 'storage_full')
+  } else assert.match(visibleText(response.text), /no room to save/)
 }
 
 /** Not ready, alive, and what is on the list can be read. */
-export async function assertKnownFull(server: TestServer, client: Client, added: string[]): Promise<void> {
+export async function assertServerReportsFull(server: TestServer, client: Client, added: string[]): Promise<void> {
   const ready = await request(`${server.url}/health/ready`)
   assert.equal(ready.status, 503)
   assert.match((ready.json() as { reasons: string[] }).reasons.join(), /full/)
@@ -64,12 +64,16 @@ export async function assertKnownFull(server: TestServer, client: Client, added:
 }
 
 /** Ready by itself, and what was refused is added by the page that kept it, once. */
-export async function assertRecovers(server: TestServer, client: Client, { added, form }: RefusedForm): Promise<void> {
+export async function assertRecovers(
+  server: TestServer,
+  client: Client,
+  { added, form }: RejectedAddition
+): Promise<void> {
   await eventually(async () => {
     const ready = await request(`${server.url}/health/ready`)
     assert.equal(ready.status, 200, ready.text)
   })
-  for (let time = 1; time <= 2; time++) assert.equal((await client.postRaw('/carrinho/', form)).status, 303)
+  for (let attempt = 1; attempt <= 2; attempt++) assert.equal((await client.postRaw('/carrinho/', form)).status, 303)
   assert.deepEqual(
     (await client.items()).map(item => item.tipo).toSorted(),
     [...added, form.product_type ?? ''].toSorted()

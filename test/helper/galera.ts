@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
-import { startOwnServer } from './dedicated-database.ts'
+import { startDedicatedDatabase } from './dedicated-database.ts'
 import { freePort } from './ports.ts'
-import { type Scope, tempFolder } from './scope.ts'
+import { createTempFolder, type Scope } from './scope.ts'
 
 /** Where Debian's and Red Hat's packages put it; a MariaDB from Debian's packages brings it along. */
 const PROVIDER = ['/usr/lib/galera/libgalera_smm.so', '/usr/lib64/galera-4/libgalera_smm.so'].find(existsSync)
@@ -10,24 +10,24 @@ const PROVIDER = ['/usr/lib/galera/libgalera_smm.so', '/usr/lib64/galera-4/libga
 export async function startGalera(t: Scope): Promise<[string, string] | undefined> {
   if (!PROVIDER) return undefined
   const password = 'the same on both nodes'
-  const group = await freePort()
-  const start = async (name: string, listen: number, more: string[]) => {
-    const [transfer, copy] = [await freePort(), await freePort()]
+  const groupPort = await freePort()
+  const start = async (name: string, listenPort: number, extraOptions: string[]) => {
+    const [istPort, sstPort] = [await freePort(), await freePort()]
     const options = [
       '--binlog-format=ROW',
       '--innodb-autoinc-lock-mode=2',
       '--wsrep-on=ON',
       `--wsrep-provider=${PROVIDER}`,
-      `--wsrep-provider-options=gmcast.listen_addr=tcp://127.0.0.1:${listen};ist.recv_addr=127.0.0.1:${transfer};gcache.size=64M`,
+      `--wsrep-provider-options=gmcast.listen_addr=tcp://127.0.0.1:${listenPort};ist.recv_addr=127.0.0.1:${istPort};gcache.size=64M`,
       '--wsrep-node-address=127.0.0.1',
       `--wsrep-node-name=${name}`,
-      `--wsrep-sst-receive-address=127.0.0.1:${copy}`,
+      `--wsrep-sst-receive-address=127.0.0.1:${sstPort}`,
       '--wsrep-slave-threads=2',
-      ...more
+      ...extraOptions
     ]
-    return startOwnServer(t, 'mariadb', await tempFolder(t), { options, password })
+    return startDedicatedDatabase(t, 'mariadb', await createTempFolder(t), { options, password })
   }
-  const first = await start('one', group, ['--wsrep-cluster-address=gcomm://', '--wsrep-new-cluster'])
-  const second = await start('two', await freePort(), [`--wsrep-cluster-address=gcomm://127.0.0.1:${group}`])
+  const first = await start('one', groupPort, ['--wsrep-cluster-address=gcomm://', '--wsrep-new-cluster'])
+  const second = await start('two', await freePort(), [`--wsrep-cluster-address=gcomm://127.0.0.1:${groupPort}`])
   return first && second ? [first, second] : undefined
 }

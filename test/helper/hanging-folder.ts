@@ -5,42 +5,42 @@ import { defer, type Scope } from './scope.ts'
 /** Why there can be no folder that hangs; undefined where there can. */
 export function skipWithoutFuse(): string | undefined {
   if (process.platform !== 'linux') return 'a folder that hangs is a FUSE mount, which only Linux has'
-  const tried = spawnSync('unshare', ['--mount', 'sh', '-c', hang('/mnt', 'true')], { encoding: 'utf8' })
-  return tried.status === 0 ? undefined : `may not mount a folder that hangs: ${(tried.stderr ?? 'no unshare').trim()}`
+  const probe = spawnSync('unshare', ['--mount', 'sh', '-c', hangingMountCommand('/mnt', 'true')], { encoding: 'utf8' })
+  return probe.status === 0 ? undefined : `may not mount a folder that hangs: ${(probe.stderr ?? 'no unshare').trim()}`
 }
 
 /** A file system whose server never says a word: who looks into it waits, as on a brick that froze. */
-const hang = (folder: string, meanwhile: string) =>
-  `exec 3<>/dev/fuse && mount -i -t fuse -o fd=3,rootmode=40000,user_id=0,group_id=0 hanging ${folder} && ${meanwhile}`
+const hangingMountCommand = (folder: string, whileMounted: string) =>
+  `exec 3<>/dev/fuse && mount -i -t fuse -o fd=3,rootmode=40000,user_id=0,group_id=0 hanging ${folder} && ${whileMounted}`
 
-export interface Hanging {
+export interface HangingFolder {
   /** Its server dies: who looks is told that there is none. */
-  die(): Promise<void>
+  killServer(): Promise<void>
   /** The folder below is there again. */
-  heal(): void
+  unmount(): void
 }
 
 /** Whatever looks into this folder hangs, until the test ends. */
-export async function hangFolder(t: Scope, folder: string): Promise<Hanging> {
-  const server = spawn('sh', ['-c', hang(`'${folder}'`, 'echo mounted && exec cat')], {
+export async function hangFolder(t: Scope, folder: string): Promise<HangingFolder> {
+  const server = spawn('sh', ['-c', hangingMountCommand(`'${folder}'`, 'echo mounted && exec cat')], {
     stdio: ['pipe', 'pipe', 'inherit']
   })
-  const ended = new Promise<void>(resolve => server.once('exit', () => resolve()))
+  const exited = new Promise<void>(resolve => server.once('exit', () => resolve()))
   let isMounted = false
   const unmount = () => {
     if (isMounted) spawnSync('umount', ['--lazy', folder])
     isMounted = false
   }
-  const die = async () => {
+  const killServer = async () => {
     server.kill('SIGKILL')
-    await ended
+    await exited
   }
   defer(t, async () => {
     unmount()
-    await die()
+    await killServer()
   })
-  await Promise.race([new Promise(resolve => server.stdout.once('data', resolve)), ended])
+  await Promise.race([new Promise(resolve => server.stdout.once('data', resolve)), exited])
   assert.equal(server.exitCode, null, 'the folder hangs')
   isMounted = true
-  return { die, heal: unmount }
+  return { killServer, unmount: unmount }
 }

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { freePort } from './ports.ts'
-import { startProxy } from './proxy-process.ts'
+import { startProxyProcess } from './proxy-process.ts'
 import { request } from './requests.ts'
-import { type Scope, tempFolder } from './scope.ts'
+import { createTempFolder, type Scope } from './scope.ts'
 import { eventually } from './timeouts.ts'
 
 export interface Haproxy {
@@ -18,16 +18,16 @@ export async function startHaproxy(t: Scope, config: (ports: { port: number }) =
   const program = process.env.CARRINHO_TEST_HAPROXY
   assert.ok(program, 'no HAProxy to test with')
   const port = await freePort()
-  const folder = await tempFolder(t)
+  const folder = await createTempFolder(t)
   const file = join(folder, 'haproxy.cfg')
   const text = config({ port })
   await writeFile(file, text)
-  const bound = [...text.matchAll(/^\s*bind 127\.0\.0\.1:(\d+)/gm)].map(match => Number(match[1]))
-  const { logs } = await startProxy(t, [program, '-db', '-f', file], new Set([port, ...bound]))
+  const boundPorts = [...text.matchAll(/^\s*bind 127\.0\.0\.1:(\d+)/gm)].map(match => Number(match[1]))
+  const { logs } = await startProxyProcess(t, [program, '-db', '-f', file], new Set([port, ...boundPorts]))
   return { url: `http://127.0.0.1:${port}`, port, logs }
 }
 
-interface Behind {
+interface Backend {
   name: string
   port: number
 }
@@ -36,9 +36,9 @@ interface Behind {
  * For `startHaproxy`: web servers by turns, away from who says that it is not ready, unless `isChecked` is false. A check that is
  * late on a busy machine is no failure. `defaults` and `frontend` are further lines, and win over these.
  */
-export const webBalancer =
+export const webBalancerConfig =
   (
-    servers: Behind[],
+    servers: Backend[],
     {
       isChecked = true,
       defaults = [],
@@ -69,8 +69,8 @@ export const webBalancer =
     ].join('\n')
 
 /** Waits until two requests in a row are answered by two servers. */
-export const untilByTurns = ({ url }: { url: string }): Promise<void> =>
+export const waitForRoundRobin = ({ url }: { url: string }): Promise<void> =>
   eventually(async () => {
-    const names = [await request(url), await request(url)].map(reply => reply.headers['x-served-by'])
+    const names = [await request(url), await request(url)].map(response => response.headers['x-served-by'])
     assert.equal(new Set(names).size, 2)
   })

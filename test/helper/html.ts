@@ -1,10 +1,10 @@
 const entities: Record<string, string> = { amp: '&', lt: '<', gt: '>', quot: '"', apos: "'", nbsp: '\u00a0' }
 
 export function decodeHtml(html: string): string {
-  return html.replace(/&(#x[0-9a-f]+|#\d+|\w+);/gi, (whole, name: string) => {
+  return html.replace(/&(#x[0-9a-f]+|#\d+|\w+);/gi, (entity, name: string) => {
     if (/^#x/i.test(name)) return String.fromCodePoint(Number.parseInt(name.slice(2), 16))
     if (name.startsWith('#')) return String.fromCodePoint(Number(name.slice(1)))
-    return entities[name] ?? whole
+    return entities[name] ?? entity
   })
 }
 
@@ -12,15 +12,17 @@ export type Attributes = Record<string, string>
 
 /** The start tags of one kind, each as its decoded attributes. */
 export function findTags(html: string, tag: string): Attributes[] {
-  return [...html.matchAll(new RegExp(`<${tag}\\b((?:[^>"']|"[^"]*"|'[^']*')*)>`, 'gi'))].map(([, inside = '']) => {
-    const found: Attributes = {}
-    for (const [, name = '', double, single, bare] of inside.matchAll(
-      /([^\s=/"']+)(?:\s*=\s*(?:"([^"]*)"|'([^']*)'|([^\s"'>]+)))?/g
-    )) {
-      found[name.toLowerCase()] = decodeHtml(double ?? single ?? bare ?? '')
+  return [...html.matchAll(new RegExp(`<${tag}\\b((?:[^>"']|"[^"]*"|'[^']*')*)>`, 'gi'))].map(
+    ([, attributeText = '']) => {
+      const attributes: Attributes = {}
+      for (const [, name = '', double, single, bare] of attributeText.matchAll(
+        /([^\s=/"']+)(?:\s*=\s*(?:"([^"]*)"|'([^']*)'|([^\s"'>]+)))?/g
+      )) {
+        attributes[name.toLowerCase()] = decodeHtml(double ?? single ?? bare ?? '')
+      }
+      return attributes
     }
-    return found
-  })
+  )
 }
 
 /** The first input of that name, as its attributes. */
@@ -35,7 +37,7 @@ export function visibleText(html: string): string {
 }
 
 /** The texts that a page hands its scripts, by their keys. */
-export function scriptTexts(html: string): Record<string, string> {
+export function parseScriptTexts(html: string): Record<string, string> {
   const [, json = '{}'] = /<script type="application\/json" id="texts">(.*?)<\/script>/s.exec(html) ?? []
   return JSON.parse(json)
 }

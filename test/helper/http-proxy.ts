@@ -23,16 +23,18 @@ export interface HttpProxy {
 }
 
 /** A reverse proxy that can respond in the server's place. Unlike Playwright's routes it also sees a service worker's requests. */
-export async function httpProxy(t: Scope, target: number): Promise<HttpProxy> {
+export async function startHttpProxy(t: Scope, target: number): Promise<HttpProxy> {
   let decide: Parameters<HttpProxy['intercept']>[0]
   const streams = new Set<IncomingMessage>()
   const server = createServer((incoming, outgoing) => {
     const { method, url: path, headers } = incoming
     proxy.requests.push(`${method} ${path}`)
-    const own = decide?.(incoming)
-    if (own === 'drop') return void incoming.socket.destroy()
-    if (own) {
-      incoming.resume().once('end', () => outgoing.writeHead(own.status, own.headers).end(own.body))
+    const intercepted = decide?.(incoming)
+    if (intercepted === 'drop') return void incoming.socket.destroy()
+    if (intercepted) {
+      incoming
+        .resume()
+        .once('end', () => outgoing.writeHead(intercepted.status, intercepted.headers).end(intercepted.body))
       return
     }
     if (headers.accept === 'text/event-stream') streams.add(incoming)

@@ -14,30 +14,30 @@ export async function signedInAs(
 }
 
 /** The path of a link that invites to a list; with `guest` in the form, of one that shows it without an account. */
-export async function invite(
+export async function createInvitationLink(
   owner: Client,
   form: Record<string, string> = {},
   base: string = '/carrinho'
 ): Promise<string> {
   await owner.get(`${base}/partilhar`)
-  const reply = await owner.post(`${base}/partilhar`, { operation: owner.hidden('operation') ?? '', ...form })
-  assert.equal(reply.status, 200, visibleText(reply.text))
-  const [link] = (form.guest ? /\/p\/[\w-]+/ : /\/convite\/[\w-]+/).exec(reply.text) ?? []
+  const response = await owner.post(`${base}/partilhar`, { operation: owner.hidden('operation') ?? '', ...form })
+  assert.equal(response.status, 200, visibleText(response.text))
+  const [link] = (form.guest ? /\/p\/[\w-]+/ : /\/convite\/[\w-]+/).exec(response.text) ?? []
   assert.ok(link, 'the page shows the link')
   return link
 }
 
-export async function accept(guest: Client, link: string) {
-  const page = await guest.get(link)
+export async function acceptInvitation(invitee: Client, link: string) {
+  const page = await invitee.get(link)
   assert.equal(page.status, 200)
-  return guest.post(link, { operation: guest.hidden('operation') ?? '' })
+  return invitee.post(link, { operation: invitee.hidden('operation') ?? '' })
 }
 
 /** Lets somebody in on an owner's first list. @returns where its pages are for them */
-export async function join(owner: Client, guest: Client, form: Record<string, string> = {}): Promise<string> {
-  const reply = await accept(guest, await invite(owner, form))
-  assert.equal(reply.status, 303, visibleText(reply.text))
-  return (reply.headers.location ?? '').replace(/\/$/, '')
+export async function joinList(owner: Client, invitee: Client, form: Record<string, string> = {}): Promise<string> {
+  const response = await acceptInvitation(invitee, await createInvitationLink(owner, form))
+  assert.equal(response.status, 303, visibleText(response.text))
+  return (response.headers.location ?? '').replace(/\/$/, '')
 }
 
 /** Changes a member's role on the owner's first list. The role `none` removes the member. */

@@ -1,7 +1,7 @@
 import type { ItemContent } from '../../src/lists/changes/diff.ts'
 
 /** An item's content, plain where nothing is said of it. */
-export const content = (some: Partial<ItemContent> = {}): ItemContent => ({
+export const buildItemContent = (overrides: Partial<ItemContent> = {}): ItemContent => ({
   uid: null,
   type: 'Leite',
   thousandths: 2000,
@@ -10,5 +10,5 @@ export const content = (some: Partial<ItemContent> = {}): ItemContent => ({
   note: '',
   doneAt: null,
   pictures: null,
-  ...some
+  ...overrides
 })

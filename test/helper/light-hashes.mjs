@@ -4,7 +4,7 @@
 import argon2 from 'argon2'
 
 const { hash, needsRehash } = argon2
-const LIGHT = { memoryCost: 8, timeCost: 1 }
+const MINIMUM_COST = { memoryCost: 8, timeCost: 1 }
 
-argon2.hash = (password, options) => hash(password, { ...options, ...LIGHT })
-argon2.needsRehash = (stored, options) => needsRehash(stored, { ...options, ...LIGHT })
+argon2.hash = (password, options) => hash(password, { ...options, ...MINIMUM_COST })
+argon2.needsRehash = (stored, options) => needsRehash(stored, { ...options, ...MINIMUM_COST })

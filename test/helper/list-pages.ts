@@ -18,35 +18,44 @@ interface AllLists {
   removed: ListJson[]
 }
 
-export const allLists = async (client: Client) => (await client.getJson('/listas/')).json() as AllLists
+export const getAllLists = async (client: Client) => (await client.getJson('/listas/')).json() as AllLists
 
-export async function makeList(client: Client, name: string, form: Record<string, string> = {}): Promise<number> {
+export async function createListViaForm(
+  client: Client,
+  name: string,
+  form: Record<string, string> = {}
+): Promise<number> {
   await client.get('/listas/')
-  const reply = await client.post('/listas/', { name, operation: client.hidden('operation') ?? '', ...form })
-  assert.equal(reply.status, 303, visibleText(reply.text))
-  const [, id] = /^\/listas\/(\d+)\/$/.exec(reply.headers.location ?? '') ?? []
-  assert.ok(id, `made: ${reply.headers.location}`)
+  const response = await client.post('/listas/', { name, operation: client.hidden('operation') ?? '', ...form })
+  assert.equal(response.status, 303, visibleText(response.text))
+  const [, id] = /^\/listas\/(\d+)\/$/.exec(response.headers.location ?? '') ?? []
+  assert.ok(id, `made: ${response.headers.location}`)
   await client.get('/carrinho/')
   return Number(id)
 }
 
-export const accountIdOf = async (site: Site, client: { account: { email: string } }) => {
+export const getAccountId = async (site: Site, client: { account: { email: string } }) => {
   const [row] = await site.database.query(`select id_cliente from clientes where email = '${client.account.email}'`)
   return Number(row?.id_cliente)
 }
 
 /** The names of a list's items, read from the database. */
-export const namesOn = async (site: Site, client: Client & { account: { email: string } }, list: number) => {
+export const queryItemNames = async (site: Site, client: Client & { account: { email: string } }, list: number) => {
   const rows = await site.database.query(
-    `select tipo from compras where id_cliente = ${await accountIdOf(site, client)} and list_id = ${list} order by tipo`
+    `select tipo from compras where id_cliente = ${await getAccountId(site, client)} and list_id = ${list} order by tipo`
   )
   return rows.map(({ tipo }) => String(tipo))
 }
 
-export const itemIds = async (client: Client) => (await client.items()).map(({ id }) => String(id))
+export const getItemIds = async (client: Client) => (await client.items()).map(({ id }) => String(id))
 
 /** Sends a form with the key of the page `from`. */
-export const press = async (client: Client, path: string, form: Record<string, string> = {}, from = '/listas/') => {
+export const submitForm = async (
+  client: Client,
+  path: string,
+  form: Record<string, string> = {},
+  from = '/listas/'
+) => {
   await client.get(from)
   return client.post(path, { operation: client.hidden('operation') ?? '', ...form })
 }

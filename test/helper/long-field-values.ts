@@ -1,11 +1,11 @@
-import { identityFrom, loginForm, signupForm } from '../../src/accounts/schema.ts'
-import { entryForm, itemForm } from '../../src/lists/items/schema.ts'
-import { readEntries } from '../../src/lists/quick-entry/entries.ts'
+import { buildIdentity, loginForm, signupForm } from '../../src/accounts/schema.ts'
+import { itemFieldsForm, legacyItemForm } from '../../src/lists/items/schema.ts'
+import { parseQuickEntryText } from '../../src/lists/quick-entry/entries.ts'
 import type { AnyForm, RawForm } from '../../src/shared/form-schema.ts'
 
-const BYTES = 60_000
+const VALUE_BYTES = 60_000
 /** What patterns and normalizing take long for, as much of it as a request may have. */
-const worst = Object.entries({
+const worstCases = Object.entries({
   spaces: ' ',
   'ticks after spaces': `${' '.repeat(30)}✓`,
   'marks of direction': '\u200f',
@@ -14,25 +14,25 @@ const worst = Object.entries({
   'lines of commas': `${', '.repeat(250)}\n`
 }).map(([name, unit]) => ({
   name,
-  text: `a${unit.repeat(Math.floor(BYTES / Buffer.byteLength(unit)))}b`
+  text: `a${unit.repeat(Math.floor(VALUE_BYTES / Buffer.byteLength(unit)))}b`
 }))
 
 const forms: Record<string, AnyForm & { check(raw: RawForm): unknown }> = {
   loginForm,
   signupForm,
-  itemForm,
-  entryForm
+  itemForm: legacyItemForm,
+  entryForm: itemFieldsForm
 }
 
 /** Each worst-case text in each field, as a call of the function that parses it. */
-export const longValueCalls: { label: string; run(): unknown }[] = worst.flatMap(({ name, text }) => [
+export const longValueCalls: { label: string; run(): unknown }[] = worstCases.flatMap(({ name, text }) => [
   ...Object.entries(forms).flatMap(([formName, form]) =>
     Object.values(form.fields).map(field => ({
       label: `${name} in ${field.name} of ${formName}`,
       run: () => form.check({ [field.name]: text })
     }))
   ),
-  { label: `${name} in a line`, run: () => readEntries(text) },
-  { label: `${name} in an OpenID name`, run: () => identityFrom(text, 'ana@example.org') },
-  { label: `${name} in an OpenID e-mail address`, run: () => identityFrom(undefined, `a@${text}`) }
+  { label: `${name} in a line`, run: () => parseQuickEntryText(text) },
+  { label: `${name} in an OpenID name`, run: () => buildIdentity(text, 'ana@example.org') },
+  { label: `${name} in an OpenID e-mail address`, run: () => buildIdentity(undefined, `a@${text}`) }
 ])

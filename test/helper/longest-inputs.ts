@@ -3,21 +3,21 @@ import { randomUUID } from 'node:crypto'
 import type { IncomingMessage } from 'node:http'
 import type { FastifyInstance, RouteOptions } from 'fastify'
 import {
+  buildMultipartForm,
   Client,
-  cases,
-  formWith,
-  type Reply,
+  createApiToken,
   request,
   type Scope,
-  sessionCookie,
+  SESSION_COOKIE_NAME,
+  scaledCaseCount,
   signedIn,
-  tokenFor
+  type TestResponse
 } from '../helper.ts'
-import { type Path, type RequestDocument, readingOf } from './api-bodies.ts'
+import { createSchemaSampler, type JsonPath, type OpenApiRequestDocument } from './api-bodies.ts'
 import { fc } from './fast-check.ts'
-import { serveHere } from './in-process.ts'
-import { invite } from './invitations.ts'
-import { newMailbox } from './mailbox.ts'
+import { startInProcessSite } from './in-process.ts'
+import { createInvitationLink } from './invitations.ts'
+import { createMailbox } from './mailbox.ts'
 import { startOpenIdProvider } from './openid.ts'
 import { seed } from './seed.ts'
 
@@ -27,29 +27,29 @@ const HEADER_BYTES = 28_000
 
 /** What patterns stumble over: ends that are not there, and what may be read in several ways. */
 const CHARACTERS = Array.from('  \t\n\nab1½.,:;@#"()[]~*-x×/>%=✓🗹\u0301\u0316\u200d\u200f\u00ad\ufeff\u3000')
-const run = fc.tuple(fc.constantFrom(...CHARACTERS), fc.constantFrom(1, 1, 2, 30, 1900, 100_000))
+const characterRun = fc.tuple(fc.constantFrom(...CHARACTERS), fc.constantFrom(1, 1, 2, 30, 1900, 100_000))
 /** Begins with one text, and then has these characters again and again, each so many times. */
-interface Input {
-  before: string
+interface InputPattern {
+  prefix: string
   runs: [character: string, times: number][]
 }
-const inputs: fc.Arbitrary<Input> = fc.record({
-  before: fc.constantFrom('', 'a', '1 ', 'a @'),
-  runs: fc.array(run, { minLength: 1, maxLength: 3 })
+const inputs: fc.Arbitrary<InputPattern> = fc.record({
+  prefix: fc.constantFrom('', 'a', '1 ', 'a @'),
+  runs: fc.array(characterRun, { minLength: 1, maxLength: 3 })
 })
-const known: Input[] = [
+const knownWorstCases: InputPattern[] = [
   {
-    before: 'a',
+    prefix: 'a',
     runs: [
       [' ', 30],
       ['✓', 1]
     ]
   },
-  { before: 'a', runs: [[' ', 100_000]] },
-  { before: 'a', runs: [['\u200f', 100_000]] },
-  { before: 'a', runs: [['\\"', 100_000]] },
+  { prefix: 'a', runs: [[' ', 100_000]] },
+  { prefix: 'a', runs: [['\u200f', 100_000]] },
+  { prefix: 'a', runs: [['\\"', 100_000]] },
   {
-    before: 'a',
+    prefix: 'a',
     runs: [
       ['\u0301', 7500],
       ['\u0316', 7500]
@@ -58,43 +58,43 @@ const known: Input[] = [
 ]
 
 /** So many bytes of it once it is escaped, with a letter behind. */
-function fill({ before, runs }: Input, bytes: number, encode: (it: string) => string): string {
-  let room = bytes - Buffer.byteLength(encode(before)) - 1
-  let filled = before
-  while (room > 0) {
+function expandPattern({ prefix, runs }: InputPattern, bytes: number, encode: (text: string) => string): string {
+  let remainingBytes = bytes - Buffer.byteLength(encode(prefix)) - 1
+  let filled = prefix
+  while (remainingBytes > 0) {
     for (const [character, times] of runs) {
       const size = Buffer.byteLength(encode(character))
-      const fitting = Math.max(0, Math.min(times, Math.floor(room / size)))
+      const fitting = Math.max(0, Math.min(times, Math.floor(remainingBytes / size)))
       filled += character.repeat(fitting)
-      room -= fitting === times ? fitting * size : Number.POSITIVE_INFINITY
+      remainingBytes -= fitting === times ? fitting * size : Number.POSITIVE_INFINITY
     }
   }
   return encode(`${filled}b`)
 }
 
 /** Notes which names are asked for. */
-const watched = <T extends object>(it: T, names: Set<string>): T =>
-  new Proxy(it, {
-    get(of, name, self) {
+const recordReads = <T extends object>(target: T, names: Set<string>): T =>
+  new Proxy(target, {
+    get(source, name, self) {
       if (typeof name === 'string') names.add(name)
-      return Reflect.get(of, name, self)
+      return Reflect.get(source, name, self)
     }
   })
 
 /** A request with another one of these is none, or another. */
-const OF_THE_CONNECTION = new Set(['connection', 'content-length', 'transfer-encoding', 'expect', 'upgrade'])
+const CONNECTION_HEADERS = new Set(['connection', 'content-length', 'transfer-encoding', 'expect', 'upgrade'])
 
 const escapeJson = (value: string) => JSON.stringify(value).slice(1, -1)
 const escapeForm = (value: string) => value.replace(/[%&+=]/g, encodeURIComponent)
 
-const put = (body: unknown, [name, ...rest]: Path, value: unknown): unknown => {
+const setAtPath = (body: unknown, [name, ...rest]: JsonPath, value: unknown): unknown => {
   if (name === undefined) return value
-  if (typeof name === 'number') return [put(Array.isArray(body) ? body[0] : undefined, rest, value)]
+  if (typeof name === 'number') return [setAtPath(Array.isArray(body) ? body[0] : undefined, rest, value)]
   const fields = (typeof body === 'object' ? body : {}) as Record<string, unknown>
-  return { ...fields, [name]: put(fields[name], rest, value) }
+  return { ...fields, [name]: setAtPath(fields[name], rest, value) }
 }
 
-const ordinary = (name: string): string =>
+const defaultFieldValue = (name: string): string =>
   name === 'scope'
     ? 'read'
     : /email/.test(name)
@@ -116,31 +116,37 @@ export async function forEachLongestInput(
 ): Promise<number> {
   const routes: RouteOptions[] = []
   const headers = new Set<string>()
-  const asked = new Map<string, Set<string>>()
-  const askedBy = (key: string): Set<string> => {
-    const names = asked.get(key) ?? new Set()
-    asked.set(key, names)
+  const fieldsByRoute = new Map<string, Set<string>>()
+  const fieldsReadBy = (key: string): Set<string> => {
+    const names = fieldsByRoute.get(key) ?? new Set()
+    fieldsByRoute.set(key, names)
     return names
   }
   // With them all routes are there. A mail that could not be sent is tried again.
-  const [provider, mailbox] = [await startOpenIdProvider(t), await newMailbox()]
-  const watch = (app: FastifyInstance) => {
+  const [provider, mailbox] = [await startOpenIdProvider(t), await createMailbox()]
+  const instrument = (app: FastifyInstance) => {
     app.addHook('onRoute', route => void routes.push(route))
     app.server.prependListener('request', (request: IncomingMessage) => {
-      Object.defineProperty(request, 'headers', { value: watched(request.headers, headers), writable: true })
+      Object.defineProperty(request, 'headers', { value: recordReads(request.headers, headers), writable: true })
     })
     app.addHook('preHandler', async request => {
-      const names = askedBy(`${request.method} ${request.routeOptions.url}`)
-      if (typeof request.query === 'object') request.query = watched(request.query as object, names)
-      if (typeof request.body === 'object' && request.body) request.body = watched(request.body, names)
+      const names = fieldsReadBy(`${request.method} ${request.routeOptions.url}`)
+      if (typeof request.query === 'object') request.query = recordReads(request.query as object, names)
+      if (typeof request.body === 'object' && request.body) request.body = recordReads(request.body, names)
     })
   }
-  const site = await serveHere(t, watch, { ...provider.env, ...mailbox.env })
-  let number = 0
-  const attack = async (what: string, prepare: (input: Input) => Promise<() => Promise<Reply>>) => {
-    number += 1
-    for (const input of [...known, ...fc.sample(inputs, { seed: seed + number, numRuns: cases(8) })]) {
-      const label = `${what}: ${JSON.stringify(input.runs)}`
+  const site = await startInProcessSite(t, instrument, { ...provider.env, ...mailbox.env })
+  let targetCount = 0
+  const measureTarget = async (
+    target: string,
+    prepare: (input: InputPattern) => Promise<() => Promise<TestResponse>>
+  ) => {
+    targetCount += 1
+    for (const input of [
+      ...knownWorstCases,
+      ...fc.sample(inputs, { seed: seed + targetCount, numRuns: scaledCaseCount(8) })
+    ]) {
+      const label = `${target}: ${JSON.stringify(input.runs)}`
       await measure(label, async () => {
         const send = await prepare(input)
         return async () => {
@@ -154,68 +160,71 @@ export async function forEachLongestInput(
   let member = await signedIn(t, site)
   await member.addItem()
   const [item] = await member.items()
-  const visitor = new Client(t, site)
+  const anonymous = new Client(t, site)
   const params: Record<string, string> = { list: 'first', item: String(item?.id), version: '1' }
-  const guestLink = await invite(member, { guest: '1', role: 'writer' })
-  const pathOf = (url: string) =>
+  const guestLink = await createInvitationLink(member, { guest: '1', role: 'writer' })
+  const toPath = (url: string) =>
     url.replace('/p/:token', guestLink).replace(/:(\w+)/g, (_, name) => params[name] ?? '0'.repeat(64))
-  const ofPeople = routes.filter(({ url }) => !/^\/(api\/|static|listas\/:list)/.test(url))
+  const pageRoutes = routes.filter(({ url }) => !/^\/(api\/|static|listas\/:list)/.test(url))
 
-  for (const { method, url, config } of ofPeople) {
-    const path = pathOf(url)
+  for (const { method, url, config } of pageRoutes) {
+    const path = toPath(url)
     // A stream has no end, and nothing to fill in.
     if (url === '/eventos') continue
     if (method === 'GET') {
-      await visitor.get(path)
+      await anonymous.get(path)
       await member.get(path)
       for (const [, name = ''] of url.matchAll(/:(\w+)/g)) {
-        await attack(`GET ${url} :${name}`, async input => {
-          const value = fill(input, HEADER_BYTES, encodeURIComponent)
-          return () => member.get(pathOf(url.replace(`:${name}`, value)))
+        await measureTarget(`GET ${url} :${name}`, async input => {
+          const value = expandPattern(input, HEADER_BYTES, encodeURIComponent)
+          return () => member.get(toPath(url.replace(`:${name}`, value)))
         })
       }
-      for (const name of [...askedBy(`GET ${url}`), ...(url.endsWith('/callback') ? ['state', 'code', 'iss'] : [])]) {
-        await attack(`GET ${url}?${name}`, async input => {
-          const value = fill(input, HEADER_BYTES, encodeURIComponent)
+      for (const name of [
+        ...fieldsReadBy(`GET ${url}`),
+        ...(url.endsWith('/callback') ? ['state', 'code', 'iss'] : [])
+      ]) {
+        await measureTarget(`GET ${url}?${name}`, async input => {
+          const value = expandPattern(input, HEADER_BYTES, encodeURIComponent)
           return () => member.get(`${path}?${name}=${value}`)
         })
       }
     }
     if (method !== 'POST' || !config?.form) continue
     const { fields, hidden, repeated = [] } = config.form
-    await visitor.get('/login')
-    const isOpen = !(await visitor.post(path)).headers.location?.startsWith('/login?next')
+    await anonymous.get('/login')
+    const isPublic = !(await anonymous.post(path)).headers.location?.startsWith('/login?next')
     const names = new Set([
       ...Object.values(fields).map(({ name }) => name),
       ...hidden,
       ...repeated,
-      ...askedBy(`POST ${url}`)
+      ...fieldsReadBy(`POST ${url}`)
     ])
     for (const name of names) {
-      await attack(`POST ${url} ${name}`, async input => {
-        if (!isOpen && !member.cookies.has(sessionCookie)) member = await signedIn(t, site)
-        const sender = isOpen ? visitor : member
+      await measureTarget(`POST ${url} ${name}`, async input => {
+        if (!isPublic && !member.cookies.has(SESSION_COOKIE_NAME)) member = await signedIn(t, site)
+        const sender = isPublic ? anonymous : member
         // The text of an import is a file, with limits of its own: test/unit/formats/limits.test.ts.
-        if (config.holdsFile && name !== 'text') {
-          const { type, body } = formWith(
-            { csrf_token: sender.csrf() ?? '', text: 'sal', [name]: fill(input, BODY_BYTES, String) },
+        if (config.hasFileUpload && name !== 'text') {
+          const { type, body } = buildMultipartForm(
+            { csrf_token: sender.csrf() ?? '', text: 'sal', [name]: expandPattern(input, BODY_BYTES, String) },
             []
           )
           return () => sender.send('POST', path, { headers: { 'content-type': type }, body })
         }
         const others = [...names].filter(other => other !== name && other !== 'csrf_token')
-        const pairs = others.map(other => `${other}=${encodeURIComponent(ordinary(other))}`)
+        const pairs = others.map(other => `${other}=${encodeURIComponent(defaultFieldValue(other))}`)
         if (name !== 'csrf_token') pairs.push(`csrf_token=${encodeURIComponent(sender.csrf() ?? '')}`)
-        const body = [...pairs, `${name}=${fill(input, BODY_BYTES, escapeForm)}`].join('&')
+        const body = [...pairs, `${name}=${expandPattern(input, BODY_BYTES, escapeForm)}`].join('&')
         const headers = { 'content-type': 'application/x-www-form-urlencoded' }
         return () => sender.send('POST', path, { headers, body })
       })
     }
   }
 
-  const authorization = `Bearer ${await tokenFor(site, member.account.email, 'write')}`
-  const document = (await (await fetch(`${site.url}/api/v1/openapi.json`)).json()) as RequestDocument
-  const { sample, places } = readingOf(document)
+  const authorization = `Bearer ${await createApiToken(site, member.account.email, 'write')}`
+  const document = (await (await fetch(`${site.url}/api/v1/openapi.json`)).json()) as OpenApiRequestDocument
+  const { sample, listPaths } = createSchemaSampler(document)
   for (const [template, methods] of Object.entries(document.paths)) {
     const path = template.replace(/\{(\w+)\}/g, (_, name) => params[name] ?? '0'.repeat(64))
     for (const [method, { parameters = [], requestBody }] of Object.entries(methods)) {
@@ -230,29 +239,29 @@ export async function forEachLongestInput(
           },
           ...(body !== undefined && { body })
         })
-      for (const { name } of parameters.filter(it => it.in === 'query')) {
-        await attack(`${method} ${template}?${name}`, async input =>
-          send(`?${name}=${fill(input, HEADER_BYTES, encodeURIComponent)}`)
+      for (const { name } of parameters.filter(parameter => parameter.in === 'query')) {
+        await measureTarget(`${method} ${template}?${name}`, async input =>
+          send(`?${name}=${expandPattern(input, HEADER_BYTES, encodeURIComponent)}`)
         )
       }
       const schema = requestBody?.content['application/json']?.schema
       if (!schema) continue
       const body = sample(schema)
-      for (const place of places(schema)) {
-        await attack(`${method} ${template} /${place.join('/')}`, async input => {
-          const value = JSON.parse(`"${fill(input, BODY_BYTES, escapeJson)}"`)
-          return send('', JSON.stringify(put(body, place, value)))
+      for (const valuePath of listPaths(schema)) {
+        await measureTarget(`${method} ${template} /${valuePath.join('/')}`, async input => {
+          const value = JSON.parse(`"${expandPattern(input, BODY_BYTES, escapeJson)}"`)
+          return send('', JSON.stringify(setAtPath(body, valuePath, value)))
         })
       }
     }
   }
 
   for (const name of headers) {
-    if (OF_THE_CONNECTION.has(name)) continue
+    if (CONNECTION_HEADERS.has(name)) continue
     for (const path of ['/carrinho/', '/login', '/api/v1/lists']) {
-      await attack(`${name} of GET ${path}`, async input => {
+      await measureTarget(`${name} of GET ${path}`, async input => {
         // What a header may hold, a byte a character.
-        const sent = fill(input, HEADER_BYTES, String).replace(/[^ -~]/g, '\u00a0')
+        const sent = expandPattern(input, HEADER_BYTES, String).replace(/[^ -~]/g, '\u00a0')
         // `Forwarded` is read only where there is none of the other kind.
         const others = {
           ...(name === 'forwarded' && { 'x-forwarded-for': '' }),
@@ -262,5 +271,5 @@ export async function forEachLongestInput(
       })
     }
   }
-  return number
+  return targetCount
 }

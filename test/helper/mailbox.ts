@@ -2,11 +2,11 @@ import assert from 'node:assert/strict'
 import { text } from 'node:stream/consumers'
 import { before } from 'node:test'
 import { SMTPServer } from 'smtp-server'
-import { freshDatabase, type TestDatabase } from './databases.ts'
+import { createTestDatabase, type TestDatabase } from './databases.ts'
 import type { Engine } from './engines.ts'
 import { freePort } from './ports.ts'
 import type { Env } from './processes.ts'
-import { isFast } from './quick-run.ts'
+import { isQuickRun } from './quick-run.ts'
 import { defer, type Scope, suiteScope } from './scope.ts'
 import { type Site, startServer } from './servers.ts'
 import { eventually } from './timeouts.ts'
@@ -19,16 +19,16 @@ export interface ReceivedMail {
   html: string
 }
 
-export const MAIL_SITE = 'https://lista.example'
+export const MAIL_PUBLIC_URL = 'https://lista.example'
 
 /** A mail server of a test's own. */
 export class Mailbox {
   readonly port: number
   readonly mails: ReceivedMail[] = []
   /** Asked for each mail: what it does not take, and how, or something to wait for first. */
-  answers: (to: string) => Promise<{ code: number; text: string } | undefined> = async () => undefined
+  onMail: (to: string) => Promise<{ code: number; text: string } | undefined> = async () => undefined
   /** How many came whole, taken or not. */
-  offered = 0
+  attemptCount = 0
   #server: SMTPServer | undefined
 
   constructor(port: number) {
@@ -38,7 +38,7 @@ export class Mailbox {
   /** What makes `carrinho` send mail here. */
   get env(): Env {
     const SMTP_URL = `smtp://127.0.0.1:${this.port}`
-    return { SMTP_URL, MAIL_FROM: 'carrinho <lista@example.org>', PUBLIC_URL: MAIL_SITE }
+    return { SMTP_URL, MAIL_FROM: 'carrinho <lista@example.org>', PUBLIC_URL: MAIL_PUBLIC_URL }
   }
 
   async open(t: Scope): Promise<void> {
@@ -48,15 +48,15 @@ export class Mailbox {
       closeTimeout: 100,
       onData: (stream, session, done) => {
         const to = session.envelope.rcptTo[0]?.address ?? ''
-        const take = async () => {
+        const receive = async () => {
           const raw = await text(stream)
-          this.offered++
-          const refusal = await this.answers(to)
-          if (refusal) return done(Object.assign(new Error(refusal.text), { responseCode: refusal.code }))
-          this.mails.push({ to, ...readMail(raw) })
+          this.attemptCount++
+          const rejection = await this.onMail(to)
+          if (rejection) return done(Object.assign(new Error(rejection.text), { responseCode: rejection.code }))
+          this.mails.push({ to, ...parseMail(raw) })
           done()
         }
-        take().catch(done)
+        receive().catch(done)
       }
     })
     // Whoever sends may be killed while doing so.
@@ -73,7 +73,7 @@ export class Mailbox {
   }
 
   /** The mails to an address, once there are as many. */
-  async to(address: string, count = 1): Promise<ReceivedMail[]> {
+  async waitForMails(address: string, count = 1): Promise<ReceivedMail[]> {
     return eventually(() => {
       const found = this.mails.filter(({ to }) => to === address)
       assert.equal(found.length, count, `mails to ${address}`)
@@ -82,15 +82,15 @@ export class Mailbox {
   }
 
   /** The path of the link in the latest mail to an address. */
-  async resetLink(address: string, count = 1): Promise<string> {
-    const mail = (await this.to(address, count)).at(-1)
-    const [, path] = new RegExp(`${MAIL_SITE}(/recuperar/[\\w-]+)`).exec(mail?.text ?? '') ?? []
+  async waitForResetLink(address: string, count = 1): Promise<string> {
+    const mail = (await this.waitForMails(address, count)).at(-1)
+    const [, path] = new RegExp(`${MAIL_PUBLIC_URL}(/recuperar/[\\w-]+)`).exec(mail?.text ?? '') ?? []
     return path ?? assert.fail(`no link in: ${mail?.text}`)
   }
 }
 
 /** One that nobody has opened yet. */
-export const newMailbox = async (): Promise<Mailbox> => new Mailbox(await freePort())
+export const createMailbox = async (): Promise<Mailbox> => new Mailbox(await freePort())
 
 /**
  * Ends the wait of mails whose first tries failed. A mail that a server is sending is due in two minutes and is left alone: a second
@@ -101,47 +101,47 @@ export async function skipRetryWait(database: TestDatabase): Promise<void> {
 }
 
 /** As `sharedSite`, with a mail server. */
-export function siteWithMail(engine: Engine, env: Env = {}): Site & { mailbox: Mailbox } {
+export function sharedSiteWithMail(engine: Engine, env: Env = {}): Site & { mailbox: Mailbox } {
   const scope = suiteScope()
   const site = { scope } as Site & { mailbox: Mailbox }
   before(async () => {
-    site.mailbox = await newMailbox()
+    site.mailbox = await createMailbox()
     await site.mailbox.open(scope)
-    site.database = await freshDatabase(scope, engine)
-    const start = isFast ? (await import('./in-process.ts')).startHere : startServer
+    site.database = await createTestDatabase(scope, engine)
+    const start = isQuickRun ? (await import('./in-process.ts')).startInProcessServer : startServer
     site.server = await start(scope, { ...site.database.env, ...site.mailbox.env, ...env })
   })
   return site
 }
 
-interface Part {
+interface MimePart {
   headers: Map<string, string>
   body: string
 }
 
-function readPart(raw: string): Part {
+function parsePart(raw: string): MimePart {
   const [head = '', ...rest] = raw.split('\r\n\r\n')
   const headers = new Map<string, string>()
   for (const line of head.replace(/\r\n[ \t]+/g, ' ').split('\r\n')) {
-    const at = line.indexOf(':')
-    headers.set(line.slice(0, at).toLowerCase(), decodeWords(line.slice(at + 1).trim()))
+    const colon = line.indexOf(':')
+    headers.set(line.slice(0, colon).toLowerCase(), decodeWords(line.slice(colon + 1).trim()))
   }
   return { headers, body: rest.join('\r\n\r\n') }
 }
 
 /** A mail of two alternatives, as RFC 2045 and 2047 write it. */
-function readMail(raw: string): Omit<ReceivedMail, 'to'> {
-  const { headers, body } = readPart(raw)
+function parseMail(raw: string): Omit<ReceivedMail, 'to'> {
+  const { headers, body } = parsePart(raw)
   const [, boundary = ''] = /boundary="?([^";]+)/.exec(headers.get('content-type') ?? '') ?? []
   const parts = body
     .split(`--${boundary}`)
     .slice(1, -1)
-    .map(part => readPart(part.replace(/^\r\n/, '')))
-  const of = (type: string) => {
+    .map(part => parsePart(part.replace(/^\r\n/, '')))
+  const bodyOfType = (type: string) => {
     const part = parts.find(({ headers }) => headers.get('content-type')?.startsWith(type))
     return part ? decodeBody(part).replaceAll('\r\n', '\n') : ''
   }
-  return { headers, text: of('text/plain'), html: of('text/html') }
+  return { headers, text: bodyOfType('text/plain'), html: bodyOfType('text/html') }
 }
 
 const fromHex = (text: string) =>
@@ -150,7 +150,7 @@ const fromHex = (text: string) =>
     'latin1'
   ).toString()
 
-function decodeBody({ headers, body }: Part): string {
+function decodeBody({ headers, body }: MimePart): string {
   switch (headers.get('content-transfer-encoding')) {
     case 'base64':
       return Buffer.from(body, 'base64').toString()
@@ -164,6 +164,6 @@ function decodeBody({ headers, body }: Part): string {
 const decodeWords = (text: string): string =>
   text
     .replace(/(\?=)\s+(=\?)/g, '$1$2')
-    .replace(/=\?utf-8\?([bq])\?(.*?)\?=/gi, (_, kind: string, coded: string) =>
-      kind.toLowerCase() === 'b' ? Buffer.from(coded, 'base64').toString() : fromHex(coded.replaceAll('_', ' '))
+    .replace(/=\?utf-8\?([bq])\?(.*?)\?=/gi, (_, kind: string, encoded: string) =>
+      kind.toLowerCase() === 'b' ? Buffer.from(encoded, 'base64').toString() : fromHex(encoded.replaceAll('_', ' '))
     )

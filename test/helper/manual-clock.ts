@@ -1,4 +1,4 @@
-import { setImmediate as settled } from 'node:timers/promises'
+import { setImmediate as flushPromises } from 'node:timers/promises'
 import type { Clock, Timer } from '../../src/store/pool/clock.ts'
 
 /** A clock that stands still but for `advance`. */
@@ -11,9 +11,9 @@ export class ManualClock implements Clock {
   }
 
   after(ms: number, callback: () => void): Timer {
-    const planned = { at: this.#now + Math.max(1, ms), callback }
-    this.#timers.add(planned)
-    const timer: Timer = { cancel: () => void this.#timers.delete(planned), unref: () => timer }
+    const entry = { at: this.#now + Math.max(1, ms), callback }
+    this.#timers.add(entry)
+    const timer: Timer = { cancel: () => void this.#timers.delete(entry), unref: () => timer }
     return timer
   }
 
@@ -25,7 +25,7 @@ export class ManualClock implements Clock {
   async advance(ms: number): Promise<void> {
     const until = this.#now + ms
     for (;;) {
-      await settled()
+      await flushPromises()
       const [next] = [...this.#timers].filter(({ at }) => at <= until).sort((a, b) => a.at - b.at)
       if (next === undefined) break
       this.#timers.delete(next)

@@ -4,14 +4,14 @@ import { adminUrls } from './engines.ts'
 import type { Env } from './processes.ts'
 import { defer, type Scope } from './scope.ts'
 
-export const asMariadbAdmin = (sql: string) => adminQuery('mariadb', String(adminUrls.mariadb), sql)
+export const queryAsMariadbAdmin = (sql: string) => adminQuery('mariadb', String(adminUrls.mariadb), sql)
 
 /** An account of its own that owns this database, made by `identified`; gone with the test. */
-export async function ownAccount(t: Scope, database: TestDatabase, identified: string): Promise<Env> {
+export async function createMariadbUser(t: Scope, database: TestDatabase, identifiedClause: string): Promise<Env> {
   const name = `u_${randomBytes(5).toString('hex')}`
   const url = new URL(String(database.url))
-  await database.query(`create user ${name}@'%' ${identified}`)
-  defer(t, () => asMariadbAdmin(`drop user ${name}@'%'`))
+  await database.query(`create user ${name}@'%' ${identifiedClause}`)
+  defer(t, () => queryAsMariadbAdmin(`drop user ${name}@'%'`))
   await database.query(`grant all on ${url.pathname.slice(1)}.* to ${name}@'%'`)
   url.username = name
   url.password = 'secret'

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { defer, type Scope, tempFolder } from './scope.ts'
+import { createTempFolder, defer, type Scope } from './scope.ts'
 
 /** What the kernel asks of a file system (linux/fuse.h), as far as this one, an empty folder, answers. */
-const SERVER = `
+const FUSE_SERVER_SOURCE = `
   const { readSync, writeSync } = require('node:fs')
   const [GETATTR, INIT, FORGET] = [3, 26, 2]
   const request = Buffer.alloc(1 << 20)
@@ -28,19 +28,23 @@ const SERVER = `
 `
 
 /** An empty folder that the kernel knows as one of another machine's, over sshfs; gone when the test ends. */
-export async function networkDrive(t: Scope): Promise<string> {
-  const folder = await tempFolder(t)
+export async function mountFakeNetworkDrive(t: Scope): Promise<string> {
+  const folder = await createTempFolder(t)
   const mount = `exec 3<>/dev/fuse && mount -i -t fuse.sshfs -o fd=3,rootmode=40000,user_id=0,group_id=0 host:/ '${folder}'`
-  const server = spawn('sh', ['-c', `${mount} && echo mounted && exec "$0" -e "$1"`, process.execPath, SERVER], {
-    stdio: ['ignore', 'pipe', 'inherit']
-  })
-  const ended = once(server, 'exit')
+  const server = spawn(
+    'sh',
+    ['-c', `${mount} && echo mounted && exec "$0" -e "$1"`, process.execPath, FUSE_SERVER_SOURCE],
+    {
+      stdio: ['ignore', 'pipe', 'inherit']
+    }
+  )
+  const exited = once(server, 'exit')
   defer(t, async () => {
     spawnSync('umount', ['--lazy', folder])
     server.kill('SIGKILL')
-    await ended
+    await exited
   })
-  await Promise.race([once(server.stdout, 'data'), ended])
+  await Promise.race([once(server.stdout, 'data'), exited])
   assert.equal(server.exitCode, null, 'it is mounted')
   return folder
 }

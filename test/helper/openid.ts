@@ -8,11 +8,11 @@ import type { Env } from './processes.ts'
 import { defer, type Scope } from './scope.ts'
 
 /** Where the site under test says that it is, unless a browser really goes there. */
-const SITE = 'https://lista.example'
+const DEFAULT_SITE_URL = 'https://lista.example'
 const CLIENT = { client_id: 'carrinho', client_secret: 'a secret of the provider, 0123456789' }
 
 /** What the provider tells of somebody. */
-interface Person {
+interface UserClaims {
   email?: string
   email_verified?: boolean | undefined
   name?: string
@@ -23,18 +23,18 @@ export interface OpenIdProvider {
   /** What makes carrinho use it. */
   env: Env
   /** Somebody whom it knows from now on, by what they type there, which is returned. */
-  add(login: string, person: Person): string
+  add(login: string, claims: UserClaims): string
 }
 
-const PAGE = `<!doctype html><html lang="en"><title>Provider</title><link rel="icon" href="data:,">
+const LOGIN_PAGE = `<!doctype html><html lang="en"><title>Provider</title><link rel="icon" href="data:,">
 <form method="post"><label>User <input name="login"></label> <button>Continue</button> <button name="cancel" value="1">Cancel</button></form></html>`
 
 /**
  * oidc-provider on a port of its own, with a page that asks who one is and believes it. It is another site than the one under test:
  * browsers tell `localhost` from 127.0.0.1.
  */
-export async function startOpenIdProvider(t: Scope, siteUrl = SITE): Promise<OpenIdProvider> {
-  const people = new Map<string, Person>()
+export async function startOpenIdProvider(t: Scope, siteUrl = DEFAULT_SITE_URL): Promise<OpenIdProvider> {
+  const users = new Map<string, UserClaims>()
   const server = createServer()
   await new Promise<void>(resolve => server.listen(0, 'localhost', resolve))
   defer(t, () => {
@@ -48,8 +48,8 @@ export async function startOpenIdProvider(t: Scope, siteUrl = SITE): Promise<Ope
     cookies: { keys: ['only the tests know this'] },
     features: { devInteractions: { enabled: false } },
     findAccount: (_, sub) => {
-      const person = people.get(sub)
-      return person && { accountId: sub, claims: () => ({ sub, ...person }) }
+      const claims = users.get(sub)
+      return claims && { accountId: sub, claims: () => ({ sub, ...claims }) }
     },
     // Nobody is asked what the site may know.
     async loadExistingGrant({ oidc }) {
@@ -59,17 +59,17 @@ export async function startOpenIdProvider(t: Scope, siteUrl = SITE): Promise<Ope
       return grant
     }
   })
-  const askWho = async (request: IncomingMessage, response: ServerResponse) => {
-    if (request.method === 'GET') return response.setHeader('content-type', 'text/html').end(PAGE)
+  const handleLogin = async (request: IncomingMessage, response: ServerResponse) => {
+    if (request.method === 'GET') return response.setHeader('content-type', 'text/html').end(LOGIN_PAGE)
     const form = new URLSearchParams(await text(request))
     const result = form.has('cancel')
       ? { error: 'access_denied', error_description: 'they did not want to' }
       : { login: { accountId: form.get('login') ?? '' } }
     return provider.interactionFinished(request, response, result)
   }
-  const answer = provider.callback()
+  const handleProviderRequest = provider.callback()
   server.on('request', (request, response) =>
-    request.url?.startsWith('/interaction/') ? askWho(request, response) : answer(request, response)
+    request.url?.startsWith('/interaction/') ? handleLogin(request, response) : handleProviderRequest(request, response)
   )
   return {
     issuer,
@@ -80,8 +80,8 @@ export async function startOpenIdProvider(t: Scope, siteUrl = SITE): Promise<Ope
       OIDC_CLIENT_SECRET: CLIENT.client_secret,
       OIDC_NAME: 'Escola'
     },
-    add(login, person) {
-      people.set(login, person)
+    add(login, claims) {
+      users.set(login, claims)
       return login
     }
   }
@@ -91,22 +91,22 @@ export async function startOpenIdProvider(t: Scope, siteUrl = SITE): Promise<Ope
  * Goes to the provider by the address that our site led to, and says there who one is, or cancels. Returns the path on our site to
  * which it sends people back.
  */
-export async function answerAtProvider(
+export async function completeProviderLogin(
   t: Scope,
   { issuer }: OpenIdProvider,
-  address: string,
+  authorizationUrl: string,
   form: { login: string } | { cancel: string }
 ): Promise<string> {
-  assert.ok(address.startsWith(`${issuer}/`), `led to ${address}`)
+  assert.ok(authorizationUrl.startsWith(`${issuer}/`), `led to ${authorizationUrl}`)
   const browser = new Client(t, { url: issuer })
-  const pathOf = (location: string | undefined) => {
+  const toPath = (location: string | undefined) => {
     const { pathname, search } = new URL(location ?? assert.fail('it leads nowhere'), issuer)
     return pathname + search
   }
-  const page = pathOf((await browser.get(pathOf(address))).headers.location)
-  assert.equal((await browser.get(page)).text, PAGE)
+  const page = toPath((await browser.get(toPath(authorizationUrl))).headers.location)
+  assert.equal((await browser.get(page)).text, LOGIN_PAGE)
   const { headers } = await browser.postRaw(page, form)
-  const { location = '' } = (await browser.get(pathOf(headers.location))).headers
-  assert.ok(location.startsWith(`${SITE}/`), `sent back to ${location}`)
-  return location.slice(SITE.length)
+  const { location = '' } = (await browser.get(toPath(headers.location))).headers
+  assert.ok(location.startsWith(`${DEFAULT_SITE_URL}/`), `sent back to ${location}`)
+  return location.slice(DEFAULT_SITE_URL.length)
 }

@@ -2,11 +2,11 @@ import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import net from 'node:net'
-import { track } from './processes.ts'
+import { killOnExit } from './processes.ts'
 import { defer, type Scope } from './scope.ts'
-import { eventually, withinMs } from './timeouts.ts'
+import { eventually, TIMEOUTS } from './timeouts.ts'
 
-const accepts = async (port: number): Promise<void> => {
+const tryConnect = async (port: number): Promise<void> => {
   const socket = net.connect(port, '127.0.0.1')
   try {
     await once(socket, 'connect')
@@ -16,28 +16,28 @@ const accepts = async (port: number): Promise<void> => {
 }
 
 /** A proxy's own program, until the scope ends; there once it listens on all of these ports. What it writes is in `logs`. */
-export async function startProxy(
+export async function startProxyProcess(
   t: Scope,
   [program, ...args]: [string, ...string[]],
   ports: Iterable<number>,
   env: NodeJS.ProcessEnv = process.env
 ): Promise<{ logs: string[] }> {
-  const child = track(spawn(program, args, { env, stdio: ['ignore', 'pipe', 'pipe'] }))
-  const ended = new Promise<void>(resolve => child.once('exit', () => resolve()))
+  const child = killOnExit(spawn(program, args, { env, stdio: ['ignore', 'pipe', 'pipe'] }))
+  const exited = new Promise<void>(resolve => child.once('exit', () => resolve()))
   const logs: string[] = []
   for (const stream of [child.stdout, child.stderr]) {
     stream?.setEncoding('utf8').on('data', (chunk: string) => logs.push(chunk))
   }
   defer(t, async () => {
     child.kill('SIGTERM')
-    const timer = setTimeout(() => child.kill('SIGKILL'), withinMs.stop)
-    await ended
+    const timer = setTimeout(() => child.kill('SIGKILL'), TIMEOUTS.stop)
+    await exited
     clearTimeout(timer)
   })
   await eventually(async () => {
     if (child.exitCode !== null) return
     // It begins to listen on one after the other.
-    for (const port of ports) await accepts(port)
+    for (const port of ports) await tryConnect(port)
   })
   assert.equal(child.exitCode, null, `${program} ended:\n${logs.join('')}`)
   return { logs }

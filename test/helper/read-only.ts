@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
-import { assertProblem, type Program } from './api.ts'
-import { type Account, additionForm, assertKept, Client, newAccount } from './client.ts'
+import { type ApiClient, assertProblem } from './api.ts'
+import { type Account, addItemForm, assertFormPreserved, Client, newAccount } from './client.ts'
 import { visibleText } from './html.ts'
 import { request } from './requests.ts'
 import type { Scope } from './scope.ts'
@@ -25,39 +25,39 @@ const PAGES = [
   ...['/logout', '/servidor', '/whoami', '/cluster', '/api']
 ]
 
-export const isReady = async ({ url }: TestServer) => {
+export const getReadiness = async ({ url }: TestServer) => {
   const { status, text } = await request(`${url}/health/ready`)
   return { status, reasons: (JSON.parse(text) as { reasons: string[] }).reasons }
 }
 
 /** The form of an addition that was refused, as the page that came back has it. */
-export type KeptForm = Record<string, string>
+export type PreservedForm = Record<string, string>
 
 /** Pages are read; what is written comes back with what was typed, and nothing of it is done. */
-export async function assertOnlyReads(
+export async function assertReadOnlyMode(
   t: Scope,
   server: TestServer,
   client: Client & { account: Account },
-  program: Program
-): Promise<KeptForm> {
+  apiClient: ApiClient
+): Promise<PreservedForm> {
   const before = (await client.items()).map(item => item.tipo)
   for (const path of PAGES) {
     const { status, text } = await client.get(path)
     assert.ok(status < 400, `${path}: ${status} ${visibleText(text).slice(0, 300)}`)
   }
   await client.get('/carrinho/', english)
-  const sent = additionForm(client, { tipo: 'Pão de Mafra 🥖' })
-  const reply = await client.postRaw('/carrinho/', sent, english)
-  assert.equal(reply.status, 503, visibleText(reply.text).slice(0, 500))
-  assert.match(visibleText(reply.text), /Only reading works at the moment/)
-  assert.ok(Number(reply.headers['retry-after']) > 0, 'it says when to try again')
-  const form = assertKept(client, sent)
+  const sent = addItemForm(client, { tipo: 'Pão de Mafra 🥖' })
+  const response = await client.postRaw('/carrinho/', sent, english)
+  assert.equal(response.status, 503, visibleText(response.text).slice(0, 500))
+  assert.match(visibleText(response.text), /Only reading works at the moment/)
+  assert.ok(Number(response.headers['retry-after']) > 0, 'it says when to try again')
+  const form = assertFormPreserved(client, sent)
   const [item] = await client.items()
   const removal = await client.postJson('/apagar_artigo', { id: item?.id })
   assert.equal(removal.status, 503)
   assert.equal((removal.json() as { error: string }).error, 'database_read_only')
-  assertProblem(await program.call('POST', '/lists', { body: { name: 'Feira' } }), 503, 'database_read_only')
-  assert.equal((await program.call('GET', '/lists')).status, 200)
+  assertProblem(await apiClient.call('POST', '/lists', { body: { name: 'Feira' } }), 503, 'database_read_only')
+  assert.equal((await apiClient.call('GET', '/lists')).status, 200)
   const other = new Client(t, server)
   assert.equal((await other.tryLogin(client.account)).status, 503)
   assert.equal(
@@ -77,7 +77,7 @@ export async function assertOnlyReads(
     before,
     'nothing was done'
   )
-  const ready = await isReady(server)
+  const ready = await getReadiness(server)
   assert.equal(ready.status, 200, 'who reads is served')
   assert.match(ready.reasons.join(), /only reading works/)
   const { text } = await request(`${server.url}/metrics`)
@@ -86,10 +86,10 @@ export async function assertOnlyReads(
 }
 
 /** By itself: what was refused is added by the page that kept it, once. */
-export async function assertWritesAgain(server: TestServer, client: Client, form: KeptForm): Promise<void> {
+export async function assertWritesRecover(server: TestServer, client: Client, form: PreservedForm): Promise<void> {
   const before = (await client.items()).map(item => item.tipo)
-  await eventually(async () => assert.deepEqual(await isReady(server), { status: 200, reasons: [] }))
-  for (let time = 1; time <= 2; time++) assert.equal((await client.postRaw('/carrinho/', form)).status, 303)
+  await eventually(async () => assert.deepEqual(await getReadiness(server), { status: 200, reasons: [] }))
+  for (let attempt = 1; attempt <= 2; attempt++) assert.equal((await client.postRaw('/carrinho/', form)).status, 303)
   assert.deepEqual(
     (await client.items()).map(item => item.tipo).toSorted(),
     [...before, form.product_type ?? ''].toSorted()

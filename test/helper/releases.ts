@@ -4,23 +4,24 @@ import { cp, mkdir, readFile, symlink, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { skipUnlessInCi } from './engines.ts'
-import { root } from './processes.ts'
-import { type Scope, tempFolder } from './scope.ts'
+import { REPO_ROOT } from './processes.ts'
+import { createTempFolder, type Scope } from './scope.ts'
 
 /**
  * This build as another release, with further migrations, the same for every database: file name to text. The program that
  * `startServer` and `cli` take.
  */
-export async function otherRelease(
+export async function createFakeRelease(
   t: Scope,
   version: string,
   migrations: Record<string, string> = {}
 ): Promise<string> {
-  const folder = await tempFolder(t)
-  for (const copied of ['dist', 'migrations']) await cp(join(root, copied), join(folder, copied), { recursive: true })
-  for (const shared of ['node_modules', 'views', 'resources']) await symlink(join(root, shared), join(folder, shared))
-  const about = JSON.parse(await readFile(join(root, 'package.json'), 'utf8'))
-  await writeFile(join(folder, 'package.json'), JSON.stringify({ ...about, version }))
+  const folder = await createTempFolder(t)
+  for (const copied of ['dist', 'migrations'])
+    await cp(join(REPO_ROOT, copied), join(folder, copied), { recursive: true })
+  for (const shared of ['node_modules', 'views', 'resources']) await symlink(join(REPO_ROOT, shared), join(folder, shared))
+  const packageJson = JSON.parse(await readFile(join(REPO_ROOT, 'package.json'), 'utf8'))
+  await writeFile(join(folder, 'package.json'), JSON.stringify({ ...packageJson, version }))
   for (const [name, text] of Object.entries(migrations)) {
     for (const engine of ['mysql', 'postgres', 'sqlite']) {
       await writeFile(join(folder, 'migrations', engine, `${name}.sql`), text)
@@ -30,21 +31,21 @@ export async function otherRelease(
 }
 
 /** The program of an earlier release: its commit checked out and installed, once on a machine, as that takes a minute. */
-export async function earlierRelease(commit: string): Promise<string> {
-  const folder = join(root, 'node_modules/.cache/carrinho', commit)
-  const program = join(folder, 'dist/cli.js')
-  if (existsSync(program)) return program
+export async function installEarlierRelease(commit: string): Promise<string> {
+  const folder = join(REPO_ROOT, 'node_modules/.cache/carrinho', commit)
+  const cliPath = join(folder, 'dist/cli.js')
+  if (existsSync(cliPath)) return cliPath
   await mkdir(folder, { recursive: true })
   const run = promisify(execFile)
-  await run('sh', ['-c', `git archive ${commit} | tar -x -C '${folder}'`], { cwd: root })
+  await run('sh', ['-c', `git archive ${commit} | tar -x -C '${folder}'`], { cwd: REPO_ROOT })
   await run('npm', ['install', '--no-audit', '--no-fund', '--no-save'], { cwd: folder, maxBuffer: 2 ** 26 })
-  return program
+  return cliPath
 }
 
 /** Why an earlier release cannot be started here; undefined when it can. */
-export const skipWithout = (commit: string): string | undefined =>
+export const skipWithoutCommit = (commit: string): string | undefined =>
   skipUnlessInCi(
-    spawnSync('git', ['cat-file', '-e', commit], { cwd: root }).status === 0
+    spawnSync('git', ['cat-file', '-e', commit], { cwd: REPO_ROOT }).status === 0
       ? undefined
       : `the commit ${commit} was not cloned`
   )

@@ -1,8 +1,8 @@
 import http from 'node:http'
 import https from 'node:https'
-import { withinMs } from './timeouts.ts'
+import { TIMEOUTS } from './timeouts.ts'
 
-export interface Reply {
+export interface TestResponse {
   status: number
   headers: http.IncomingHttpHeaders
   text: string
@@ -16,17 +16,20 @@ export interface Reply {
 }
 
 /** Several values of a name are sent as several lines. */
-export type SentHeaders = Record<string, string | string[]>
+export type RequestHeaders = Record<string, string | string[]>
 
 export interface RequestOptions {
   method?: string
-  headers?: SentHeaders
+  headers?: RequestHeaders
   body?: string | Buffer
   agent?: http.Agent
 }
 
 /** One request, redirects not followed. */
-export function request(url: string, { method = 'GET', headers, body, agent }: RequestOptions = {}): Promise<Reply> {
+export function request(
+  url: string,
+  { method = 'GET', headers, body, agent }: RequestOptions = {}
+): Promise<TestResponse> {
   return new Promise((resolve, reject) => {
     const interim: number[] = []
     const isTls = url.startsWith('https:')
@@ -44,8 +47,8 @@ export function request(url: string, { method = 'GET', headers, body, agent }: R
         resolve({ status, headers: incoming.headers, interim, text, body, bytes: body.length, json })
       })
     })
-    outgoing.setTimeout(withinMs.answer, () =>
-      outgoing.destroy(new Error(`${method} ${url}: no answer in ${withinMs.answer} ms`))
+    outgoing.setTimeout(TIMEOUTS.response, () =>
+      outgoing.destroy(new Error(`${method} ${url}: no answer in ${TIMEOUTS.response} ms`))
     )
     outgoing.on('information', ({ statusCode }) => interim.push(statusCode))
     outgoing.once('error', reject)

@@ -2,18 +2,18 @@ import assert from 'node:assert/strict'
 import type { TestDatabase } from './databases.ts'
 import type { Env } from './processes.ts'
 import type { Scope } from './scope.ts'
-import { tcpProxy } from './tcp-proxy.ts'
+import { startTcpProxy } from './tcp-proxy.ts'
 
 /**
  * Counts what a web server asks of its database and waits for: commands of MySQL's protocol,
  * simple queries and syncs of PostgreSQL's.
  */
-export async function roundTripCounter(t: Scope, database: TestDatabase): Promise<{ env: Env; take(): number }> {
+export async function startRoundTripCounter(t: Scope, database: TestDatabase): Promise<{ env: Env; take(): number }> {
   assert.ok(database.url)
   let count = 0
   const isQuery = database.engine === 'mariadb' ? isMysqlCommand : isPostgresRequest
   const readers = new WeakMap<object, (chunk: Buffer) => void>()
-  const proxy = await tcpProxy(t, Number(new URL(database.url).port), (chunk, connection) => {
+  const proxy = await startTcpProxy(t, Number(new URL(database.url).port), (chunk, connection) => {
     let reader = readers.get(connection)
     if (!reader) {
       reader = database.engine === 'mariadb' ? mysqlPackets(onPacket) : postgresMessages(onPacket)
@@ -26,7 +26,7 @@ export async function roundTripCounter(t: Scope, database: TestDatabase): Promis
     if (isQuery(packet)) count += 1
   }
   return {
-    env: database.envThrough(proxy.port),
+    env: database.envWithPort(proxy.port),
     take() {
       const taken = count
       count = 0
@@ -36,12 +36,12 @@ export async function roundTripCounter(t: Scope, database: TestDatabase): Promis
 }
 
 /** Cuts a byte stream into packets whose whole length `lengthOf` tells, undefined while it cannot yet. */
-function splitPackets(lengthOf: (pending: Buffer) => number | undefined, onPacket: (packet: Buffer) => void) {
+function splitPackets(getPacketLength: (pending: Buffer) => number | undefined, onPacket: (packet: Buffer) => void) {
   let pending: Buffer = Buffer.alloc(0)
   return (chunk: Buffer) => {
     pending = Buffer.concat([pending, chunk])
     while (true) {
-      const length = lengthOf(pending)
+      const length = getPacketLength(pending)
       if (length === undefined || pending.length < length) return
       onPacket(pending.subarray(0, length))
       pending = pending.subarray(length)

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
-import { readForms } from '../../lab/workload/forms.ts'
+import { parseForms } from '../../lab/workload/forms.ts'
 import { type Client, signedIn } from './client.ts'
 import { type Attributes, findTags, visibleText } from './html.ts'
 import type { Scope } from './scope.ts'
 import type { Site } from './servers.ts'
 
-export interface Row {
+export interface ItemRow {
   id: number
   tipo: string
   done: boolean
@@ -17,11 +17,12 @@ export interface Row {
   version: number
 }
 
-export const rows = async (client: Client) => (await client.items()) as unknown as Row[]
-export const rowOf = async (client: Client, type: string) => (await rows(client)).find(({ tipo }) => tipo === type)
+export const getItemRows = async (client: Client) => (await client.items()) as unknown as ItemRow[]
+export const findItemRow = async (client: Client, type: string) =>
+  (await getItemRows(client)).find(({ tipo }) => tipo === type)
 
 /** The form of the list's rows, as a browser without scripts would send it with these boxes ticked. */
-export async function rowForm(client: Client, ...[path, ...ticked]: string[]): Promise<[string, string][]> {
+export async function buildRowForm(client: Client, ...[path, ...ticked]: string[]): Promise<[string, string][]> {
   const { text } = await client.get(path ?? '/carrinho/')
   const [form = ''] = /<form id="items"[\s\S]*?<\/form>/.exec(text) ?? []
   const inputs = findTags(form, 'input')
@@ -31,41 +32,41 @@ export async function rowForm(client: Client, ...[path, ...ticked]: string[]): P
   const boxes = inputs.filter(isTicked)
   return [...hidden, ...boxes].map(({ name = '', value = '' }) => [name, value])
 }
-export const press = async (client: Client, path: string, form: [string, string][]) => {
-  const reply = await client.postRaw(path, form)
-  assert.equal(reply.status, 303, visibleText(reply.text))
-  return reply
+export const submitRowForm = async (client: Client, path: string, form: [string, string][]) => {
+  const response = await client.postRaw(path, form)
+  assert.equal(response.status, 303, visibleText(response.text))
+  return response
 }
 /** What the page says was done, with its button to take it back. */
-export async function undo(client: Client): Promise<string> {
+export async function submitUndo(client: Client): Promise<string> {
   const { text } = await client.get('/carrinho/')
   const [form = ''] = /<form method="post" action="[^"]*\/anular">[\s\S]*?<\/form>/.exec(text) ?? []
   const fields = findTags(form, 'input').map(({ name = '', value = '' }): [string, string] => [name, value])
   const button = findTags(form, 'button')[0]
   assert.ok(button, 'there is something to take back')
-  await press(client, '/carrinho/anular', [...fields, [button.name ?? '', button.value ?? '']])
+  await submitRowForm(client, '/carrinho/anular', [...fields, [button.name ?? '', button.value ?? '']])
   return visibleText((await client.get('/carrinho/')).text)
 }
 
 /** Presses the other button of the last page's message, which has to say this. */
-export async function pressOffer(client: Client, text: string): Promise<void> {
-  const form = readForms(client.page, true).find(({ action }) => /\/(?:mais|quantidade)$/.test(action))
+export async function submitFollowUp(client: Client, text: string): Promise<void> {
+  const form = parseForms(client.page, true).find(({ action }) => /\/(?:mais|quantidade)$/.test(action))
   assert.ok(form, visibleText(client.page))
-  const says = new RegExp(`name="(?:linhas|step)"[^>]*>${text}</button>`)
-  assert.match(client.page, says)
-  const pressed = form.press({}, form.buttons[0])
-  await press(client, pressed.path, Object.entries(pressed.form) as [string, string][])
+  const buttonPattern = new RegExp(`name="(?:linhas|step)"[^>]*>${text}</button>`)
+  assert.match(client.page, buttonPattern)
+  const submission = form.buildSubmission({}, form.buttons[0])
+  await submitRowForm(client, submission.path, Object.entries(submission.form) as [string, string][])
 }
 
 /** The number of the one list beside the first. */
-export const otherListOf = async (client: Client) =>
+export const getOtherListId = async (client: Client) =>
   findTags((await client.get('/listas/')).text, 'a')
     .flatMap(({ href = '' }) => /^\/listas\/(\d+)\/$/.exec(href)?.[1] ?? [])
     .at(-1) ?? ''
 
 /** Somebody with these on their list, two of each. */
-export async function withItems(t: Scope, { server }: Site, ...types: string[]) {
+export async function signedInWithItems(t: Scope, { server }: Site, ...names: string[]) {
   const client = await signedIn(t, server)
-  for (const tipo of types) await client.addItem({ tipo, quantidade: 2 })
+  for (const tipo of names) await client.addItem({ tipo, quantidade: 2 })
   return client
 }

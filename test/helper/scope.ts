@@ -12,16 +12,16 @@ const cleanups = new WeakMap<Scope, (() => unknown)[]>()
 
 /** At the scope's end. Runs last things first, so that a server is stopped before its database goes. */
 export function defer(scope: Scope, fn: () => unknown): void {
-  const known = cleanups.get(scope)
-  if (known) {
-    known.push(fn)
+  const existing = cleanups.get(scope)
+  if (existing) {
+    existing.push(fn)
     return
   }
-  const list = [fn]
-  cleanups.set(scope, list)
+  const pending = [fn]
+  cleanups.set(scope, pending)
   scope.after(async () => {
     const failures: unknown[] = []
-    for (const cleanup of list.reverse()) {
+    for (const cleanup of pending.reverse()) {
       try {
         await cleanup()
       } catch (error) {
@@ -39,14 +39,14 @@ export function suiteScope(): Scope {
     for (const fn of fns) await fn()
   })
   const scope = { after: (fn: () => unknown) => void fns.push(fn) }
-  ofSuites.add(scope)
+  suiteScopes.add(scope)
   return scope
 }
 
-const ofSuites = new WeakSet<Scope>()
-export const isOfSuite = (scope: Scope): boolean => ofSuites.has(scope)
+const suiteScopes = new WeakSet<Scope>()
+export const isSuiteScope = (scope: Scope): boolean => suiteScopes.has(scope)
 
-export async function tempFolder(t: Scope): Promise<string> {
+export async function createTempFolder(t: Scope): Promise<string> {
   const folder = await mkdtemp(join(tmpdir(), 'carrinho-t-'))
   defer(t, () => rm(folder, { recursive: true, force: true, maxRetries: 5 }))
   return folder

@@ -3,14 +3,14 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import { join } from 'node:path'
 import { before } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { freshDatabase, type TestDatabase } from './databases.ts'
+import { createTestDatabase, type TestDatabase } from './databases.ts'
 import type { Engine } from './engines.ts'
 import { freePort } from './ports.ts'
-import { childEnv, cliFile, type Env, root, serverEnv, track } from './processes.ts'
-import { isFast } from './quick-run.ts'
+import { buildChildEnv, CLI_PATH, DEFAULT_SERVER_ENV, type Env, killOnExit, REPO_ROOT } from './processes.ts'
+import { isQuickRun } from './quick-run.ts'
 import { request } from './requests.ts'
-import { defer, isOfSuite, type Scope, suiteScope } from './scope.ts'
-import { eventually, withinMs } from './timeouts.ts'
+import { defer, isSuiteScope, type Scope, suiteScope } from './scope.ts'
+import { eventually, TIMEOUTS } from './timeouts.ts'
 
 export interface TestServer {
   url: string
@@ -20,7 +20,7 @@ export interface TestServer {
   /** Lines of standard output and standard error, as they came. */
   logs: string[]
   /** Resolves with the exit code, null when a signal ended it. */
-  ended: Promise<number | null>
+  exited: Promise<number | null>
   /** SIGTERM unless said otherwise; resolves with the exit code. */
   stop(signal?: NodeJS.Signals): Promise<number | null>
   kill(): Promise<void>
@@ -37,16 +37,16 @@ export interface ServerOptions {
  * With `npm test` a server is asked too little for it to be worth while that V8 makes its code faster, which takes a quarter of the
  * processor's time of a start.
  */
-const LITTLE_USED = isFast ? ['--no-opt', '--import', join(root, 'test/helper/light-hashes.mjs')] : []
+const QUICK_RUN_NODE_FLAGS = isQuickRun ? ['--no-opt', '--import', join(REPO_ROOT, 'test/helper/light-hashes.mjs')] : []
 
 /** A running `carrinho serve`, which believes X-Forwarded-For from 127.0.0.1 so that clients have addresses of their own. */
 export async function startServer(t: Scope, env: Env, options: ServerOptions = {}): Promise<TestServer> {
-  assert.ok(!isFast || isOfSuite(t), 'a test that starts a server for itself is to say so: ownProcess')
+  assert.ok(!isQuickRun || isSuiteScope(t), 'a test that starts a server for itself is to say so: ownProcess')
   const port = env.PORT ? Number(env.PORT) : await freePort()
   const name = env.SERVER_NAME ?? `web-${port}`
-  const child = track(
-    spawn(process.execPath, [...LITTLE_USED, options.cli ?? cliFile, 'serve'], {
-      env: childEnv({ ...serverEnv, ...env, PORT: String(port), SERVER_NAME: name }),
+  const child = killOnExit(
+    spawn(process.execPath, [...QUICK_RUN_NODE_FLAGS, options.cli ?? CLI_PATH, 'serve'], {
+      env: buildChildEnv({ ...DEFAULT_SERVER_ENV, ...env, PORT: String(port), SERVER_NAME: name }),
       stdio: ['ignore', 'pipe', 'pipe']
     })
   )
@@ -59,40 +59,40 @@ export async function startServer(t: Scope, env: Env, options: ServerOptions = {
       logs.push(...lines)
     })
   }
-  const spoke = new Promise(resolve => child.stdout?.once('data', resolve))
-  const ended = new Promise<number | null>(resolve => child.once('exit', code => resolve(code)))
+  const firstOutput = new Promise(resolve => child.stdout?.once('data', resolve))
+  const exited = new Promise<number | null>(resolve => child.once('exit', code => resolve(code)))
   const server: TestServer = {
     url: `http://127.0.0.1:${port}`,
     port,
     name,
     process: child,
     logs,
-    ended,
+    exited,
     async stop(signal = 'SIGTERM') {
       child.kill(signal)
-      const timer = setTimeout(() => child.kill('SIGKILL'), withinMs.stop)
-      const code = await ended
+      const timer = setTimeout(() => child.kill('SIGKILL'), TIMEOUTS.stop)
+      const code = await exited
       clearTimeout(timer)
       return code
     },
     async kill() {
       child.kill('SIGKILL')
-      await ended
+      await exited
     }
   }
   defer(t, () => server.kill())
   const waitFor = options.waitFor ?? 'ready'
   if (waitFor === 'none') return server
   // It says so when it listens: asking before takes the processor that it starts with.
-  await Promise.race([spoke, ended, sleep(withinMs.start, undefined, { ref: false })])
-  const hasEnded = () => child.exitCode !== null || child.signalCode !== null
+  await Promise.race([firstOutput, exited, sleep(TIMEOUTS.start, undefined, { ref: false })])
+  const hasExited = () => child.exitCode !== null || child.signalCode !== null
   const isUp = async () => {
-    if (hasEnded()) return
+    if (hasExited()) return
     const { status } = await request(`${server.url}/health/${waitFor}`)
     assert.equal(status, 200, `the server is not ${waitFor}:\n${logs.slice(-20).join('\n')}`)
   }
-  await eventually(isUp, { withinMs: withinMs.start })
-  assert.ok(!hasEnded(), `the server ended:\n${logs.slice(-20).join('\n')}`)
+  await eventually(isUp, { timeoutMs: TIMEOUTS.start })
+  assert.ok(!hasExited(), `the server ended:\n${logs.slice(-20).join('\n')}`)
   return server
 }
 
@@ -110,8 +110,8 @@ export function sharedSite(engine: Engine, env: Env = {}, start?: typeof startSe
   const scope = suiteScope()
   const site = { scope } as Site
   before(async () => {
-    site.database = await freshDatabase(scope, engine)
-    start ??= isFast ? (await import('./in-process.ts')).startHere : startServer
+    site.database = await createTestDatabase(scope, engine)
+    start ??= isQuickRun ? (await import('./in-process.ts')).startInProcessServer : startServer
     site.server = await start(scope, { ...site.database.env, ...env })
   })
   return site

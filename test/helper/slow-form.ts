@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import http from 'node:http'
-import { additionForm, type Client } from './client.ts'
+import { addItemForm, type Client } from './client.ts'
 import { request } from './requests.ts'
 import { eventually } from './timeouts.ts'
 
@@ -8,10 +8,10 @@ import { eventually } from './timeouts.ts'
  * Adds "Sent slowly" with a request that is in flight while `interrupt` ends the server: the rest of it is sent when
  * nothing new is accepted any more. Resolves with its status.
  */
-export function addAcross(client: Client, url: string, interrupt: () => void): Promise<number> {
-  const body = new URLSearchParams(additionForm(client, { tipo: 'Sent slowly' })).toString()
+export function addItemDuringShutdown(client: Client, url: string, interrupt: () => void): Promise<number> {
+  const body = new URLSearchParams(addItemForm(client, { tipo: 'Sent slowly' })).toString()
   return new Promise((resolve, reject) => {
-    const slow = http.request(`${url}/carrinho/`, {
+    const slowRequest = http.request(`${url}/carrinho/`, {
       method: 'POST',
       agent: false,
       headers: {
@@ -23,16 +23,16 @@ export function addAcross(client: Client, url: string, interrupt: () => void): P
         cookie: [...client.cookies].map(([name, value]) => `${name}=${value}`).join('; ')
       }
     })
-    slow.once('response', incoming => {
+    slowRequest.once('response', incoming => {
       incoming.resume()
       resolve(incoming.statusCode ?? 0)
     })
-    slow.once('error', reject)
-    slow.write(body.slice(0, 20))
-    slow.once('continue', () => {
+    slowRequest.once('error', reject)
+    slowRequest.write(body.slice(0, 20))
+    slowRequest.once('continue', () => {
       interrupt()
       eventually(() => assert.rejects(request(`${url}/health/live`)))
-        .then(() => slow.end(body.slice(20)))
+        .then(() => slowRequest.end(body.slice(20)))
         .catch(reject)
     })
   })

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import { closeSync, openSync, rmSync, writeSync } from 'node:fs'
 import { join } from 'node:path'
-import { defer, type Scope, tempFolder } from './scope.ts'
+import { createTempFolder, defer, type Scope } from './scope.ts'
 
 export interface SmallDisk {
   folder: string
@@ -14,13 +14,13 @@ export interface SmallDisk {
 /** Why there can be no file system of a test's own; undefined where there can. */
 export function skipWithoutMount(): string | undefined {
   if (process.platform !== 'linux') return 'a small disk is a tmpfs, which only Linux has'
-  const tried = spawnSync('unshare', ['--mount', 'mount', '-t', 'tmpfs', 'tmpfs', '/mnt'], { encoding: 'utf8' })
-  return tried.status === 0 ? undefined : `may not mount a small disk: ${(tried.stderr ?? 'no unshare').trim()}`
+  const probe = spawnSync('unshare', ['--mount', 'mount', '-t', 'tmpfs', 'tmpfs', '/mnt'], { encoding: 'utf8' })
+  return probe.status === 0 ? undefined : `may not mount a small disk: ${(probe.stderr ?? 'no unshare').trim()}`
 }
 
 /** A file system of `kilobytes`, gone when the test ends. */
-export async function smallDisk(t: Scope, kilobytes: number): Promise<SmallDisk> {
-  const folder = await tempFolder(t)
+export async function mountSmallDisk(t: Scope, kilobytes: number): Promise<SmallDisk> {
+  const folder = await createTempFolder(t)
   const run = (command: string, ...args: string[]) => {
     const { status, stderr } = spawnSync(command, args, { encoding: 'utf8' })
     if (status !== 0) throw new Error(`${command}: ${stderr}`)

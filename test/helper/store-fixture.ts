@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict'
 import { readConfig } from '../../src/config/config.ts'
 import { openStore, type Store } from '../../src/open-store.ts'
-import { noEvents } from '../../src/store/events.ts'
-import { sessionSecret } from './databases.ts'
+import { NOOP_STORE_EVENTS } from '../../src/store/events.ts'
+import { TEST_SESSION_SECRET } from './databases.ts'
 import type { Env } from './processes.ts'
 import { defer, type Scope } from './scope.ts'
 
-export interface OneStore {
+export interface StoreFixture {
   store: Store
   /** Whose first list tests change. */
   accountId: number
@@ -15,12 +15,12 @@ export interface OneStore {
 }
 
 /** A web server's way to its database, with one connection. */
-export async function oneStore(t: Scope, env: Env): Promise<OneStore> {
+export async function createStoreFixture(t: Scope, env: Env): Promise<StoreFixture> {
   const retried: string[] = []
-  const config = readConfig({ ...env, SESSION_SECRET: sessionSecret, DB_POOL: '1' })
-  const store = await openStore(config, { ...noEvents, retried: cause => retried.push(cause) })
+  const config = readConfig({ ...env, SESSION_SECRET: TEST_SESSION_SECRET, DB_POOL: '1' })
+  const store = await openStore(config, { ...NOOP_STORE_EVENTS, retried: cause => retried.push(cause) })
   defer(t, () => store.dialect.close(0))
-  const db = store.begin(20_000)
+  const db = store.createSession(20_000)
   const emailKey = 'ana@example.org'
   await store.accounts.add(db, { name: 'Ana', email: emailKey, emailKey, password: '!' })
   const account = await store.accounts.findByEmailKey(db, emailKey)

@@ -10,37 +10,37 @@ export interface TcpProxy {
   /** Keeps every connection and passes nothing on, as when a host vanishes without a word. */
   freeze(): void
   /** Keeps the connections there are and passes nothing on; new ones work, as when an address moved to another host. */
-  strand(): void
+  freezeExisting(): void
   /** Loses these packets where they are of full size, as behind a wrong MTU: one is sent again for ever, and what comes after it waits. */
-  narrow(lost: 'answers' | 'questions'): void
+  dropLargePackets(droppedDirection: 'responses' | 'requests'): void
   restore(): Promise<void>
 }
 
 /** What fits into a packet of Ethernet, beside the headers of IP and TCP. */
-const PACKET = 1448
+const MAX_SEGMENT_BYTES = 1448
 
 /** What a proxy does after a chunk: by default nothing; `lose` passes it on, and breaks the connection in place of the answer. */
-export type ProxyVerdict = 'lose' | undefined
+export type ProxyAction = 'lose' | undefined
 
 /**
  * Stands between a server and its database, so that the way to it can be lost with the database itself unharmed.
  * `onClientData` sees what the client sends, connection by connection; `rewrite` changes what the server answers.
  */
-export async function tcpProxy(
+export async function startTcpProxy(
   t: Scope,
   targetPort: number,
-  onClientData?: (chunk: Buffer, connection: object) => ProxyVerdict,
+  onClientData?: (chunk: Buffer, connection: object) => ProxyAction,
   rewrite: (chunk: Buffer) => Buffer = chunk => chunk
 ): Promise<TcpProxy> {
   const sockets = new Set<net.Socket>()
   const port = await freePort()
   let isFrozen = false
-  let lost: 'answers' | 'questions' | undefined
+  let droppedDirection: 'responses' | 'requests' | undefined
 
   const server = net.createServer(client => {
     const target = net.connect(targetPort, '127.0.0.1')
     const connection = {}
-    let isLosing = false
+    let isDroppingResponse = false
     for (const [from, to] of [
       [client, target],
       [target, client]
@@ -49,13 +49,13 @@ export async function tcpProxy(
       from.setNoDelay(true)
       if (isFrozen) from.pause()
       from.on('data', chunk => {
-        if (chunk.length > PACKET && lost === (from === client ? 'questions' : 'answers')) {
+        if (chunk.length > MAX_SEGMENT_BYTES && droppedDirection === (from === client ? 'requests' : 'responses')) {
           from.pause()
           from.unshift(chunk)
           return
         }
-        if (from === client) isLosing ||= onClientData?.(chunk, connection) === 'lose'
-        else if (isLosing) return client.destroy()
+        if (from === client) isDroppingResponse ||= onClientData?.(chunk, connection) === 'lose'
+        else if (isDroppingResponse) return client.destroy()
         return to.write(from === target ? rewrite(chunk) : chunk)
       })
       from.on('error', () => to.destroy())
@@ -84,16 +84,16 @@ export async function tcpProxy(
       isFrozen = true
       for (const socket of sockets) socket.pause()
     },
-    strand() {
+    freezeExisting() {
       isFrozen = false
       for (const socket of sockets) socket.pause()
     },
-    narrow(which) {
-      lost = which
+    dropLargePackets(direction) {
+      droppedDirection = direction
     },
     async restore() {
       isFrozen = false
-      lost = undefined
+      droppedDirection = undefined
       for (const socket of sockets) socket.resume()
       if (!server.listening) await listen()
     }

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { before } from 'node:test'
 import type { Store } from '../../src/open-store.ts'
 import type { DbSession } from '../../src/store/db-session.ts'
-import { freshDatabase, sessionSecret, type TestDatabase } from './databases.ts'
+import { createTestDatabase, TEST_SESSION_SECRET, type TestDatabase } from './databases.ts'
 import type { Engine } from './engines.ts'
 import { suiteScope } from './scope.ts'
 
@@ -10,36 +10,39 @@ export interface TwoStores {
   database: TestDatabase
   /** Two web servers on one database. */
   stores: [Store, Store]
-  works: [DbSession, DbSession]
+  dbSessions: [DbSession, DbSession]
   addAccount(): Promise<number>
 }
 
 /** Filled in before the suite's first test. */
-export function twoStores(engine: Engine): TwoStores {
+export function sharedTwoStores(engine: Engine): TwoStores {
   const scope = suiteScope()
-  const filled = {} as TwoStores
+  const fixture = {} as TwoStores
   before(async () => {
-    const [{ readConfig }, { openStore }, { noEvents }, { migrate }] = await Promise.all([
+    const [{ readConfig }, { openStore }, { NOOP_STORE_EVENTS }, { migrate }] = await Promise.all([
       import('../../src/config/config.ts'),
       import('../../src/open-store.ts'),
       import('../../src/store/events.ts'),
       import('../../src/store/migrations/migrate.ts')
     ])
-    const database = await freshDatabase(scope, engine)
-    const config = readConfig({ ...database.env, SESSION_SECRET: sessionSecret })
-    const stores: [Store, Store] = [await openStore(config, noEvents), await openStore(config, noEvents)]
+    const database = await createTestDatabase(scope, engine)
+    const config = readConfig({ ...database.env, SESSION_SECRET: TEST_SESSION_SECRET })
+    const stores: [Store, Store] = [
+      await openStore(config, NOOP_STORE_EVENTS),
+      await openStore(config, NOOP_STORE_EVENTS)
+    ]
     for (const store of stores) scope.after(() => store.dialect.close(0))
     if (engine === 'sqlite') await migrate(stores[0].dialect)
-    const works: [DbSession, DbSession] = [stores[0].begin(120_000), stores[1].begin(120_000)]
-    let last = 0
+    const dbSessions: [DbSession, DbSession] = [stores[0].createSession(120_000), stores[1].createSession(120_000)]
+    let accountCount = 0
     const addAccount = async () => {
-      const emailKey = `a${++last}@example.org`
-      await stores[0].accounts.add(works[0], { name: 'Ana', email: emailKey, emailKey, password: '!' })
-      const account = await stores[0].accounts.findByEmailKey(works[0], emailKey)
+      const emailKey = `a${++accountCount}@example.org`
+      await stores[0].accounts.add(dbSessions[0], { name: 'Ana', email: emailKey, emailKey, password: '!' })
+      const account = await stores[0].accounts.findByEmailKey(dbSessions[0], emailKey)
       assert.ok(account)
       return account.id
     }
-    Object.assign(filled, { database, stores, works, addAccount })
+    Object.assign(fixture, { database, stores, dbSessions, addAccount })
   })
-  return filled
+  return fixture
 }

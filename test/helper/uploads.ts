@@ -2,13 +2,13 @@ import { randomBytes } from 'node:crypto'
 import { createRandom } from './seed.ts'
 
 /** The size that a phone gives a picture, for where it matters: such a one takes ten times as long. */
-export const ofPhone = { width: 2400, height: 1800 }
+export const PHONE_PHOTO_SIZE = { width: 2400, height: 1800 }
 
 const random = createRandom('photo')
 const randomChannel = () => Math.floor(random() * 256)
 
 /** A picture as a phone takes it, but smaller: lying on its side, with where and when, and no other like it. */
-export async function photo({ width = 480, height = 360 } = {}): Promise<Buffer> {
+export async function createPhoto({ width = 480, height = 360 } = {}): Promise<Buffer> {
   // Loaded here: it takes a tenth of a second, and few tests need it.
   const { default: sharp } = await import('sharp')
   const [red, green, blue] = [randomChannel(), randomChannel(), randomChannel()]
@@ -24,7 +24,7 @@ export async function photo({ width = 480, height = 360 } = {}): Promise<Buffer>
     .toBuffer()
 }
 
-export interface SentFile {
+export interface UploadedFile {
   bytes: Buffer
   /** What the browser says it is called, and is. */
   name?: string
@@ -33,7 +33,10 @@ export interface SentFile {
 }
 
 /** A form with files, as browsers send it. */
-export function formWith(fields: Record<string, string>, files: SentFile[]): { type: string; body: Buffer } {
+export function buildMultipartForm(
+  fields: Record<string, string>,
+  files: UploadedFile[]
+): { type: string; body: Buffer } {
   const boundary = `----${randomBytes(12).toString('hex')}`
   const parts: Buffer[] = []
   for (const [name, value] of Object.entries(fields)) {

@@ -4,8 +4,8 @@ import {
   Client,
   findInput,
   findTags,
-  flaskAccount,
   forEachEngine,
+  insertLegacyAccount,
   newAccount,
   sharedSite,
   signedIn,
@@ -15,7 +15,7 @@ import {
 forEachEngine('the name and the e-mail', engine => {
   const site = sharedSite(engine, { SIGNUP_LIMIT: '10000' })
 
-  const change = async (client: Client, form: Record<string, string>) => {
+  const postIdentity = async (client: Client, form: Record<string, string>) => {
     await client.get('/conta')
     const shown = Object.fromEntries(
       ['name', 'email', 'was_name', 'was_email'].map(name => [name, client.hidden(name) ?? ''])
@@ -28,58 +28,66 @@ forEachEngine('the name and the e-mail', engine => {
     const phone = new Client(t, site.server)
     await phone.login(client.account)
     await client.addItem()
-    const { password, email: former } = client.account
+    const { password, email: oldEmail } = client.account
     const email = newAccount().email
-    const reply = await change(client, { name: 'Ana Sousa Dias', email: `  ${email.toUpperCase()}\u200b`, password })
-    assert.equal(reply.status, 303)
-    assert.equal(reply.headers.location, '/conta')
+    const response = await postIdentity(client, {
+      name: 'Ana Sousa Dias',
+      email: `  ${email.toUpperCase()}\u200b`,
+      password
+    })
+    assert.equal(response.status, 303)
+    assert.equal(response.headers.location, '/conta')
     const page = visibleText((await client.get('/conta')).text)
     assert.ok(page.includes('Ana Sousa Dias') && page.includes(email.toUpperCase()))
     assert.ok(await phone.isSignedIn(), 'sessions stay, as it is the same account')
     assert.ok(visibleText((await phone.get('/conta')).text).includes(email.toUpperCase()))
 
-    const again = new Client(t, site.server)
-    await again.login({ email, password })
-    assert.equal((await again.items()).length, 1)
-    assert.equal((await new Client(t, site.server).tryLogin({ email: former, password })).status, 401)
-    const next = new Client(t, site.server)
-    await next.get('/signup')
-    assert.equal((await next.post('/signup', { ...newAccount(), email: former })).status, 303, 'the old one is free')
-    assert.deepEqual(await next.items(), [])
+    const otherClient = new Client(t, site.server)
+    await otherClient.login({ email, password })
+    assert.equal((await otherClient.items()).length, 1)
+    assert.equal((await new Client(t, site.server).tryLogin({ email: oldEmail, password })).status, 401)
+    const newcomer = new Client(t, site.server)
+    await newcomer.get('/signup')
+    assert.equal(
+      (await newcomer.post('/signup', { ...newAccount(), email: oldEmail })).status,
+      303,
+      'the old one is free'
+    )
+    assert.deepEqual(await newcomer.items(), [])
   })
 
   test('are changed one without the other: a page that is older takes nothing back', async t => {
     const client = await signedIn(t, site.server)
-    const { password, email: former, name } = client.account
-    const older = new Client(t, site.server)
-    await older.login(client.account)
-    await older.get('/conta')
+    const { password, email: oldEmail, name } = client.account
+    const staleClient = new Client(t, site.server)
+    await staleClient.login(client.account)
+    await staleClient.get('/conta')
     const email = newAccount().email
-    assert.equal((await change(client, { email, password })).status, 303)
-    const form = { name: 'Outro Nome', email: former, was_name: name, was_email: former, password }
-    assert.equal((await older.post('/conta/identidade', form)).status, 303)
+    assert.equal((await postIdentity(client, { email, password })).status, 303)
+    const form = { name: 'Outro Nome', email: oldEmail, was_name: name, was_email: oldEmail, password }
+    assert.equal((await staleClient.post('/conta/identidade', form)).status, 303)
     const text = visibleText((await client.get('/conta')).text)
-    assert.ok(text.includes('Outro Nome') && text.includes(email) && !text.includes(former))
+    assert.ok(text.includes('Outro Nome') && text.includes(email) && !text.includes(oldEmail))
   })
 
   test('a spelling of one’s own e-mail is not taken', async t => {
     const client = await signedIn(t, site.server)
     const { password, email } = client.account
-    assert.equal((await change(client, { email: email.toUpperCase(), password })).status, 303)
+    assert.equal((await postIdentity(client, { email: email.toUpperCase(), password })).status, 303)
     await new Client(t, site.server).login({ email, password })
   })
 
   test('an e-mail that another has is refused at its field, whoever made that account and however it is spelt', async t => {
     const client = await signedIn(t, site.server)
     const { account: other } = await signedIn(t, site.server)
-    const flask = await flaskAccount(site.database)
+    const flask = await insertLegacyAccount(site.database)
     const { password } = client.account
     for (const email of [other.email, other.email.toUpperCase(), ` ${flask.email}`]) {
-      const reply = await change(client, { name: 'Nova', email, password })
-      assert.equal(reply.status, 400, email)
-      assert.equal(findInput(reply.text, 'email')?.['aria-invalid'], 'true')
-      assert.equal(findInput(reply.text, 'name')?.value, 'Nova', 'what was typed is kept')
-      assert.ok(!reply.text.includes(password))
+      const response = await postIdentity(client, { name: 'Nova', email, password })
+      assert.equal(response.status, 400, email)
+      assert.equal(findInput(response.text, 'email')?.['aria-invalid'], 'true')
+      assert.equal(findInput(response.text, 'name')?.value, 'Nova', 'what was typed is kept')
+      assert.ok(!response.text.includes(password))
     }
     const text = visibleText((await client.get('/conta')).text)
     assert.ok(text.includes(client.account.email) && text.includes(client.account.name), 'nothing changed')
@@ -90,10 +98,10 @@ forEachEngine('the name and the e-mail', engine => {
     for (let round = 0; round < 5; round++) {
       const clients = [await signedIn(t, site.server), await signedIn(t, site.server)]
       const email = newAccount().email
-      const replies = await Promise.all(
-        clients.map(client => change(client, { email, password: client.account.password }))
+      const responses = await Promise.all(
+        clients.map(client => postIdentity(client, { email, password: client.account.password }))
       )
-      assert.deepEqual(replies.map(({ status }) => status).sort(), [303, 400])
+      assert.deepEqual(responses.map(({ status }) => status).sort(), [303, 400])
     }
   })
 
@@ -110,10 +118,10 @@ forEachEngine('the name and the e-mail', engine => {
       ['password', { name: 'Outra', password: '' }],
       ['password', { name: 'Outra', password: 'not the password' }]
     ] as const) {
-      const reply = await change(client, form)
+      const response = await postIdentity(client, form)
       const label = JSON.stringify(form).slice(0, 40)
-      assert.equal(reply.status, 400, label)
-      const input = findTags(reply.text, 'input').find(({ id }) => id === `f-identity-${field}`)
+      assert.equal(response.status, 400, label)
+      const input = findTags(response.text, 'input').find(({ id }) => id === `f-identity-${field}`)
       assert.equal(input?.['aria-invalid'], 'true', label)
     }
     const text = visibleText((await client.get('/conta')).text)
@@ -122,34 +130,34 @@ forEachEngine('the name and the e-mail', engine => {
 
   test('are asked about before a mistyped e-mail takes the place of one that works', async t => {
     const client = await signedIn(t, site.server)
-    const { password, email: former } = client.account
-    const email = `${former.split('@')[0]}@gmial.com`
-    const asked = await change(client, { email, password, ask: '1' })
-    assert.equal(asked.status, 400)
-    const meant = email.replace('gmial', 'gmail')
-    const answers = findTags(asked.text, 'button').filter(({ name }) => name === 'sure')
+    const { password, email: oldEmail } = client.account
+    const email = `${oldEmail.split('@')[0]}@gmial.com`
+    const confirmation = await postIdentity(client, { email, password, ask: '1' })
+    assert.equal(confirmation.status, 400)
+    const corrected = email.replace('gmial', 'gmail')
+    const choices = findTags(confirmation.text, 'button').filter(({ name }) => name === 'sure')
     assert.deepEqual(
-      answers.map(({ value }) => value),
-      [meant, email]
+      choices.map(({ value }) => value),
+      [corrected, email]
     )
-    assert.equal((await change(client, { email, password, sure: meant })).status, 303)
-    await new Client(t, site.server).login({ email: meant, password })
+    assert.equal((await postIdentity(client, { email, password, sure: corrected })).status, 303)
+    await new Client(t, site.server).login({ email: corrected, password })
   })
 
   test('an account of another application changes its own, also where its e-mail is none', async t => {
-    const flask = await flaskAccount(site.database)
+    const flask = await insertLegacyAccount(site.database)
     await site.database.query(`update clientes set email = 'lia' where id_cliente = ${flask.id}`)
     const client = new Client(t, site.server)
     // Sign-ups refuse such an e-mail, and log-ins too: somebody who is signed in may have one.
     await site.database.query(`update clientes set email = '${flask.email}' where id_cliente = ${flask.id}`)
     await client.login(flask)
     await site.database.query(`update clientes set email = 'lia' where id_cliente = ${flask.id}`)
-    assert.equal((await change(client, { name: 'Lia', password: flask.password })).status, 303)
+    assert.equal((await postIdentity(client, { name: 'Lia', password: flask.password })).status, 303)
     const email = newAccount().email
-    assert.equal((await change(client, { email, password: flask.password })).status, 303)
-    const again = new Client(t, site.server)
-    await again.login({ email, password: flask.password })
-    assert.equal((await again.items()).length, 2)
+    assert.equal((await postIdentity(client, { email, password: flask.password })).status, 303)
+    const otherClient = new Client(t, site.server)
+    await otherClient.login({ email, password: flask.password })
+    assert.equal((await otherClient.items()).length, 2)
   })
 })
 
@@ -171,9 +179,9 @@ forEachEngine('guesses at the account page', engine => {
     }
     for (const [path, form] of forms) {
       await client.get('/conta')
-      const right = await client.post(path, { ...form, password: client.account.password })
-      assert.equal(right.status, 429, path)
-      assert.ok(Number(right.headers['retry-after']) > 0)
+      const response = await client.post(path, { ...form, password: client.account.password })
+      assert.equal(response.status, 429, path)
+      assert.ok(Number(response.headers['retry-after']) > 0)
     }
     assert.ok(await client.isSignedIn())
   })
@@ -182,16 +190,16 @@ forEachEngine('guesses at the account page', engine => {
     const client = await signedIn(t, site.server)
     const taken = (await signedIn(t, site.server)).account.email
     const { password } = client.account
-    const change = async (email: string) => {
+    const changeEmail = async (email: string) => {
       await client.get('/conta')
       return client.post('/conta/identidade', { name: client.account.name, email, password })
     }
     // A fifth of the sign-ups that a network may make.
-    for (let asked = 0; asked < 2; asked++) assert.equal((await change(taken)).status, 400)
+    for (let attempt = 0; attempt < 2; attempt++) assert.equal((await changeEmail(taken)).status, 400)
     for (const email of [taken, newAccount().email]) {
-      const reply = await change(email)
-      assert.equal(reply.status, 429)
-      assert.ok(Number(reply.headers['retry-after']) > 0)
+      const response = await changeEmail(email)
+      assert.equal(response.status, 429)
+      assert.ok(Number(response.headers['retry-after']) > 0)
     }
     await client.logout()
     await client.get('/signup')

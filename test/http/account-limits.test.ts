@@ -1,162 +1,169 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { addedIn, pathOf, sendPicture } from '../helper/api-pictures.ts'
+import { parseAddedPicture, stripApiPrefix, uploadPictureViaApi } from '../helper/api-pictures.ts'
 import {
-  addWithPictures,
-  createLink,
-  createList,
+  addItemWithPictures,
+  createListViaApi,
+  createShareLink,
   deleteAccount,
-  type Person,
+  parseVersionResponse,
   postRole,
-  share,
-  siteWithPeople,
-  versionIn
+  sharedSiteWithUsers,
+  shareList,
+  type TestUser
 } from '../helper/users.ts'
 import {
-  anyVersion,
   assertProblem,
+  createPhoto,
   eventually,
   forEachEngine,
-  itemIn,
-  listIn,
-  photo,
-  type Reply,
+  IF_MATCH_ANY,
+  parseItemResponse,
+  parseListResponse,
+  type TestResponse,
   visibleText
 } from '../helper.ts'
 
 const DAY_MS = 86_400_000
 
 forEachEngine('the limits of an account', engine => {
-  const { site, person, items } = siteWithPeople(engine)
+  const { site, createTestUser, getItems } = sharedSiteWithUsers(engine)
 
   let serial = 0
   const insert = (into: string, count: number, row: (n: number) => string) =>
     site.database.query(
       `insert into ${into} values ${Array.from({ length: count }, () => `(${row(++serial)})`).join()}`
     )
-  const fillPictures = ({ id }: Person, count: number) =>
+  const fillPictures = ({ id }: TestUser, count: number) =>
     insert(
       'pictures (account_id, hash, small_hash, bytes, width, height, added_at)',
       count,
       n => `${id}, 'h${n}', 's${n}', 1, 1, 1, ${Date.now()}`
     )
-  const fillLists = ({ id }: Person, count: number, removedAt: number | null = null) =>
+  const fillLists = ({ id }: TestUser, count: number, removedAt: number | null = null) =>
     insert('lists (owner_id, name, version, created_at, removed_at)', count, n => `${id}, 'l${n}', 1, 1, ${removedAt}`)
-  const countPictures = async ({ id }: Person) =>
+  const countPictures = async ({ id }: TestUser) =>
     Number((await site.database.query(`select count(*) as n from pictures where account_id = ${id}`))[0]?.n)
-  const upload = async ({ program }: Person, list: string, item: string) =>
-    sendPicture(program, `/lists/${list}/items/${item}/pictures`, await photo())
-  const errorIn = (reply: Reply) => [reply.status, (reply.json() as { error: string }).error]
+  const upload = async ({ apiClient }: TestUser, list: string, item: string) =>
+    uploadPictureViaApi(apiClient, `/lists/${list}/items/${item}/pictures`, await createPhoto())
+  const getStatusAndError = (response: TestResponse) => [response.status, (response.json() as { error: string }).error]
 
   test('pictures: a copy, a move, a template and a hand-over are refused if the new owner has no room', async t => {
-    const [ana, rui] = [await person(t), await person(t)]
-    const [hers, his] = [await share(ana, await createList(ana), rui), await share(rui, await createList(rui), ana)]
-    await addWithPictures(rui, his, 'milk', 3)
+    const [ana, rui] = [await createTestUser(t), await createTestUser(t)]
+    const [anaList, ruiList] = [
+      await shareList(ana, await createListViaApi(ana), rui),
+      await shareList(rui, await createListViaApi(rui), ana)
+    ]
+    await addItemWithPictures(rui, ruiList, 'milk', 3)
     await fillPictures(ana, 498)
-    for (const { program } of [ana, rui]) {
+    for (const { apiClient } of [ana, rui]) {
       for (const action of ['copy', 'move']) {
         assertProblem(
-          await program.post(`/lists/${his}/${action}`, { items: ['milk'], to: hers }),
+          await apiClient.post(`/lists/${ruiList}/${action}`, { items: ['milk'], to: anaList }),
           409,
           'account_pictures_full'
         )
       }
-      assertProblem(await program.post(`/lists/${hers}/fill`, { from: his }), 409, 'account_pictures_full')
+      assertProblem(await apiClient.post(`/lists/${anaList}/fill`, { from: ruiList }), 409, 'account_pictures_full')
     }
-    assert.deepEqual(errorIn(await postRole(rui, his, ana, 'owner')), [409, 'account_full'])
+    assert.deepEqual(getStatusAndError(await postRole(rui, ruiList, ana, 'owner')), [409, 'account_full'])
     const [row] = await site.database.query(`select id_compras as id from compras where id_cliente = ${rui.id}`)
-    await ana.client.get(`/listas/${his}/mover`)
-    const page = await ana.client.post(`/listas/${his}/mover`, { id: String(row?.id), to: hers, do: 'copiar' })
+    await ana.client.get(`/listas/${ruiList}/mover`)
+    const page = await ana.client.post(`/listas/${ruiList}/mover`, { id: String(row?.id), to: anaList, do: 'copiar' })
     assert.match(visibleText(page.text), /até 500 fotografias/)
-    assert.deepEqual([await countPictures(ana), await items(ana.program, hers)], [498, []])
+    assert.deepEqual([await countPictures(ana), await getItems(ana.apiClient, anaList)], [498, []])
   })
 
   test('pictures: what a writer adds counts against the writer, and after a month against the owner if it stayed', async t => {
-    const [ana, rui, eva] = [await person(t), await person(t), await person(t)]
-    const list = await share(ana, await createList(ana), rui)
-    const other = await share(eva, await createList(eva), rui)
+    const [ana, rui, eva] = [await createTestUser(t), await createTestUser(t), await createTestUser(t)]
+    const list = await shareList(ana, await createListViaApi(ana), rui)
+    const other = await shareList(eva, await createListViaApi(eva), rui)
     await fillPictures(ana, 497)
     await fillPictures(rui, 497)
-    await addWithPictures(rui, list, 'beer', 3)
-    await addWithPictures(rui, other, 'wine', 0)
+    await addItemWithPictures(rui, list, 'beer', 3)
+    await addItemWithPictures(rui, other, 'wine', 0)
     assertProblem(await upload(rui, other, 'wine'), 409, 'account_pictures_full')
-    await addWithPictures(ana, list, 'milk', 1)
+    await addItemWithPictures(ana, list, 'milk', 1)
 
-    const isHis = `account_id = ${ana.id} and added_by = ${rui.id}`
-    await site.database.query(`update pictures set added_at = added_at - ${32 * DAY_MS} where ${isHis}`)
-    addedIn(await upload(rui, other, 'wine'))
+    const addedByRui = `account_id = ${ana.id} and added_by = ${rui.id}`
+    await site.database.query(`update pictures set added_at = added_at - ${32 * DAY_MS} where ${addedByRui}`)
+    parseAddedPicture(await upload(rui, other, 'wine'))
     assertProblem(await upload(ana, list, 'milk'), 409, 'account_pictures_full')
-    await site.database.query(`update pictures set unnamed_since = ${Date.now()} where ${isHis}`)
-    addedIn(await upload(ana, list, 'milk'))
+    await site.database.query(`update pictures set unnamed_since = ${Date.now()} where ${addedByRui}`)
+    parseAddedPicture(await upload(ana, list, 'milk'))
   })
 
   test('pictures: a list that somebody hands over or leaves behind does not use up the new owner’s quota', async t => {
-    const [ana, rui] = [await person(t), await person(t)]
-    const list = await share(rui, await createList(rui), ana)
-    await addWithPictures(rui, list, 'beer', 2)
+    const [ana, rui] = [await createTestUser(t), await createTestUser(t)]
+    const list = await shareList(rui, await createListViaApi(rui), ana)
+    await addItemWithPictures(rui, list, 'beer', 2)
     await fillPictures(ana, 498)
-    versionIn(await postRole(rui, list, ana, 'owner'))
+    parseVersionResponse(await postRole(rui, list, ana, 'owner'))
     await deleteAccount(rui)
-    await addWithPictures(ana, list, 'milk', 2)
+    await addItemWithPictures(ana, list, 'milk', 2)
   })
 
   test('an inheritance succeeds beyond every limit, and the heir can read, edit and delete all of it', async t => {
-    const [ana, rui] = [await person(t), await person(t)]
-    const list = await share(rui, await createList(rui), ana)
-    const [hash] = await addWithPictures(rui, list, 'milk')
+    const [ana, rui] = [await createTestUser(t), await createTestUser(t)]
+    const list = await shareList(rui, await createListViaApi(rui), ana)
+    const [hash] = await addItemWithPictures(rui, list, 'milk')
     await fillLists(ana, 200)
-    assert.deepEqual(errorIn(await postRole(rui, list, ana, 'owner')), [409, 'heir_full'])
+    assert.deepEqual(getStatusAndError(await postRole(rui, list, ana, 'owner')), [409, 'heir_full'])
     await fillPictures(ana, 700)
     await site.database.query(
       `update pictures set hash = ${engine === 'mariadb' ? "concat('0', hash)" : "'0' || hash"} where account_id = ${ana.id}`
     )
     await deleteAccount(rui)
-    await eventually(async () => assert.equal(listIn(await ana.program.get(`/lists/${list}`)).role, 'owner'))
-    const milk = itemIn(await ana.program.patch(`/lists/${list}/items/milk`, { note: 'magro' }, anyVersion))
-    assert.equal((await ana.program.get(pathOf(milk.pictures[0]?.url ?? ''))).status, 200)
+    await eventually(async () =>
+      assert.equal(parseListResponse(await ana.apiClient.get(`/lists/${list}`)).role, 'owner')
+    )
+    const milk = parseItemResponse(
+      await ana.apiClient.patch(`/lists/${list}/items/milk`, { note: 'magro' }, IF_MATCH_ANY)
+    )
+    assert.equal((await ana.apiClient.get(stripApiPrefix(milk.pictures[0]?.url ?? ''))).status, 200)
     assert.ok((await ana.client.get(`/listas/${list}/historico/${milk.version}`)).text.includes(`/${hash}`))
-    versionIn(await ana.program.delete(`/lists/${list}`, anyVersion))
-    listIn(await ana.program.post(`/lists/${list}/restore`))
+    parseVersionResponse(await ana.apiClient.delete(`/lists/${list}`, IF_MATCH_ANY))
+    parseListResponse(await ana.apiClient.post(`/lists/${list}/restore`))
   })
 
   test('deleted lists: they limit new lists for 30 days, but neither deleting nor restoring', async t => {
-    const ana = await person(t)
-    const list = await createList(ana)
+    const ana = await createTestUser(t)
+    const list = await createListViaApi(ana)
     await fillLists(ana, 999, Date.now() - 29 * DAY_MS)
-    assertProblem(await ana.program.post('/lists', { name: 'Festa' }), 409, 'deleted_lists_full')
+    assertProblem(await ana.apiClient.post('/lists', { name: 'Festa' }), 409, 'deleted_lists_full')
     const file = { raw: Buffer.from('leite'), headers: { 'content-type': 'text/plain' } }
-    assertProblem(await ana.program.post('/import', undefined, file), 409, 'deleted_lists_full')
+    assertProblem(await ana.apiClient.post('/import', undefined, file), 409, 'deleted_lists_full')
     await ana.client.get('/listas/')
     assert.match(visibleText((await ana.client.post('/listas/', { name: 'Festa' })).text), /últimos 30 dias/)
-    versionIn(await ana.program.delete(`/lists/${list}`, anyVersion))
-    listIn(await ana.program.post(`/lists/${list}/restore`))
+    parseVersionResponse(await ana.apiClient.delete(`/lists/${list}`, IF_MATCH_ANY))
+    parseListResponse(await ana.apiClient.post(`/lists/${list}/restore`))
     await site.database.query(`update lists set removed_at = removed_at - ${2 * DAY_MS} where owner_id = ${ana.id}`)
-    await createList(ana)
+    await createListViaApi(ana)
   })
 
   test('joined lists: the 201st is refused without using up the invitation, and so is a hand-over', async t => {
-    const [ana, rui] = [await person(t), await person(t)]
-    const token = await createLink(ana, await createList(ana))
-    const own = await share(rui, await createList(rui), ana)
-    const eva = await person(t)
+    const [ana, rui] = [await createTestUser(t), await createTestUser(t)]
+    const token = await createShareLink(ana, await createListViaApi(ana))
+    const own = await shareList(rui, await createListViaApi(rui), ana)
+    const eva = await createTestUser(t)
     await fillLists(eva, 200)
     await site.database.query(
       `insert into list_members (list_id, account_id, role, joined_at) select id, ${rui.id}, 'reader', 1 from lists where owner_id = ${eva.id}`
     )
-    assertProblem(await rui.program.post(`/invitations/${token}/accept`), 409, 'joined_lists_full')
-    assert.deepEqual(errorIn(await postRole(rui, own, ana, 'owner')), [409, 'too_many_joined_lists'])
+    assertProblem(await rui.apiClient.post(`/invitations/${token}/accept`), 409, 'joined_lists_full')
+    assert.deepEqual(getStatusAndError(await postRole(rui, own, ana, 'owner')), [409, 'too_many_joined_lists'])
     const [row] = await site.database.query(`select min(id) as id from lists where owner_id = ${eva.id}`)
-    versionIn(await rui.program.delete(`/lists/${row?.id}/members/${rui.id}`))
-    listIn(await rui.program.post(`/invitations/${token}/accept`))
+    parseVersionResponse(await rui.apiClient.delete(`/lists/${row?.id}/members/${rui.id}`))
+    parseListResponse(await rui.apiClient.post(`/invitations/${token}/accept`))
   })
 
   test('shops: the 201st order is refused, whether or not the shops themselves have an order', async t => {
-    const ana = await person(t)
+    const ana = await createTestUser(t)
     const columns = 'shop_orders (account_id, shop, name, ordered, by_hand, trips, learns, version)'
     await insert(columns, 200, n => `${ana.id}, 's${n}', 's${n}', '[]', 0, '[]', 1, 1`)
-    const setOrder = () => ana.program.put('/shops/items?shop=Lidl', { items: ['leite'] }, anyVersion)
+    const setOrder = () => ana.apiClient.put('/shops/items?shop=Lidl', { items: ['leite'] }, IF_MATCH_ANY)
     assertProblem(await setOrder(), 409, 'shops_full')
-    assert.equal((await ana.program.put('/shops', { shops: ['Lidl'] }, anyVersion)).status, 200)
+    assert.equal((await ana.apiClient.put('/shops', { shops: ['Lidl'] }, IF_MATCH_ANY)).status, 200)
     assertProblem(await setOrder(), 409, 'shops_full')
   })
 })

@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict'
 import { pbkdf2Sync } from 'node:crypto'
 import { test } from 'node:test'
-import { translator } from '../../src/i18n/index.ts'
+import { getTranslatorForLanguage } from '../../src/i18n/index.ts'
 import {
   Client,
+  createTestDatabase,
   findInput,
   findTags,
   forEachEngine,
-  freshDatabase,
+  needsOwnProcess,
   newAccount,
-  ownProcess,
   request,
   sharedSite,
   signedIn,
@@ -24,8 +24,8 @@ forEachEngine('accounts', engine => {
     const client = new Client(t, site.server)
     await client.get('/signup')
     const account = newAccount()
-    const reply = await client.post('/signup', { ...account })
-    assert.equal(reply.status, 303)
+    const response = await client.post('/signup', { ...account })
+    assert.equal(response.status, 303)
     assert.ok(await client.isSignedIn())
     assert.deepEqual(await client.items(), [])
   })
@@ -33,12 +33,12 @@ forEachEngine('accounts', engine => {
   test('the list asks who is signed out to sign in, and leads there afterwards', async t => {
     const { account } = await signedIn(t, site.server)
     const client = new Client(t, site.server)
-    const asked = await client.get('/carrinho/')
-    assert.equal(asked.status, 302)
-    assert.equal(asked.headers.location, '/login?next=%2Fcarrinho%2F')
-    const reply = await client.tryLogin(account, '/carrinho/')
-    assert.equal(reply.status, 303)
-    assert.equal(reply.headers.location, '/carrinho/')
+    const redirect = await client.get('/carrinho/')
+    assert.equal(redirect.status, 302)
+    assert.equal(redirect.headers.location, '/login?next=%2Fcarrinho%2F')
+    const response = await client.tryLogin(account, '/carrinho/')
+    assert.equal(response.status, 303)
+    assert.equal(response.headers.location, '/carrinho/')
     assert.ok(await client.isSignedIn())
   })
 
@@ -53,10 +53,10 @@ forEachEngine('accounts', engine => {
       `insert into compras (id_cliente, tipo, quantidade, local) select max(id_cliente), 'pão', 2, 'padaria' from clientes`
     )
 
-    const stranger = new Client(t, site.server)
-    await stranger.get('/signup')
-    assert.equal((await stranger.post('/signup', { ...newAccount(), email })).status, 400, 'the e-mail is taken')
-    assert.notEqual((await stranger.tryLogin({ email, password: 'not the password' })).status, 303)
+    const anonymous = new Client(t, site.server)
+    await anonymous.get('/signup')
+    assert.equal((await anonymous.post('/signup', { ...newAccount(), email })).status, 400, 'the e-mail is taken')
+    assert.notEqual((await anonymous.tryLogin({ email, password: 'not the password' })).status, 303)
 
     const owner = new Client(t, site.server)
     await owner.login({ email, password })
@@ -71,11 +71,11 @@ forEachEngine('accounts', engine => {
 
   test(
     'who was signed in to an account that was deleted is not signed in to the next one with its id',
-    ownProcess,
+    needsOwnProcess,
     async t => {
-      const database = await freshDatabase(t, engine)
+      const database = await createTestDatabase(t, engine)
       const server = await startServer(t, database.env)
-      const former = await signedIn(t, server)
+      const deletedClient = await signedIn(t, server)
       await database.query('delete from clientes')
       // As after an import, or in a table that was made without AUTOINCREMENT.
       await database.query(
@@ -85,14 +85,14 @@ forEachEngine('accounts', engine => {
           postgres: `select setval(pg_get_serial_sequence('clientes', 'id_cliente'), 1, false)`
         }[engine]
       )
-      const next = await signedIn(t, server)
+      const newClient = await signedIn(t, server)
       const rows = await database.query('select id_cliente from clientes')
       assert.deepEqual(
         rows.map(row => Number(row.id_cliente)),
         [1]
       )
-      assert.ok(await next.isSignedIn())
-      assert.ok(!(await former.isSignedIn()))
+      assert.ok(await newClient.isSignedIn())
+      assert.ok(!(await deletedClient.isSignedIn()))
     }
   )
 
@@ -115,9 +115,9 @@ forEachEngine('accounts', engine => {
     ]) {
       const client = new Client(t, site.server)
       await client.get('/login')
-      const reply = await client.post('/login', { ...account, next: next ?? '' })
-      assert.equal(reply.status, 303)
-      const location = reply.headers.location ?? ''
+      const response = await client.post('/login', { ...account, next: next ?? '' })
+      assert.equal(response.status, 303)
+      const location = response.headers.location ?? ''
       if (expected) assert.equal(location, expected)
       assert.match(location, /^\//, `next=${next} led to ${location}`)
       assert.equal(new URL(location, site.server.url).origin, site.server.url, `next=${next} led to ${location}`)
@@ -126,17 +126,17 @@ forEachEngine('accounts', engine => {
 
   test('a wrong password and an unknown account get the same answer', async t => {
     const { account } = await signedIn(t, site.server)
-    const answers = []
+    const results = []
     for (const email of [account.email, newAccount().email]) {
       const client = new Client(t, site.server)
-      const reply = await client.tryLogin({ email, password: 'not the password' })
-      assert.equal(findInput(reply.text, 'email')?.value, email, 'the e-mail that was typed is kept')
-      assert.doesNotMatch(reply.text, /not the password/)
-      const words = visibleText(reply.text).replaceAll(email, '…')
-      answers.push({ status: reply.status, words, retryAfter: reply.headers['retry-after'] })
+      const response = await client.tryLogin({ email, password: 'not the password' })
+      assert.equal(findInput(response.text, 'email')?.value, email, 'the e-mail that was typed is kept')
+      assert.doesNotMatch(response.text, /not the password/)
+      const pageText = visibleText(response.text).replaceAll(email, '…')
+      results.push({ status: response.status, pageText, retryAfter: response.headers['retry-after'] })
     }
-    assert.deepEqual(answers[0], answers[1])
-    assert.notEqual(answers[0]?.status, 303)
+    assert.deepEqual(results[0], results[1])
+    assert.notEqual(results[0]?.status, 303)
   })
 
   test('a wrong password and an unknown account take the same work, and so the same time', async t => {
@@ -144,45 +144,45 @@ forEachEngine('accounts', engine => {
     const client = new Client(t, site.server)
     await client.get('/login')
     // The processor's time, which other programs do not lengthen.
-    const workedFor = async () => {
+    const readCpuSeconds = async () => {
       const { text } = await request(`${site.server.url}/metrics`)
       return Number(/^process_cpu_user_seconds_total\S* (\S+)$/m.exec(text)?.[1])
     }
-    const workOf = async (email: string) => {
-      const before = await workedFor()
+    const measureLoginCpu = async (email: string) => {
+      const before = await readCpuSeconds()
       await client.post('/login', { email, password: 'wrong' })
-      return (await workedFor()) - before
+      return (await readCpuSeconds()) - before
     }
-    let [wrong, unknown] = [0, 0]
+    let [wrongPasswordCpu, unknownAccountCpu] = [0, 0]
     // Fewer than the throttle counts for one account.
     for (let round = 0; round < 4; round++) {
-      wrong += await workOf(account.email)
-      unknown += await workOf(newAccount().email)
+      wrongPasswordCpu += await measureLoginCpu(account.email)
+      unknownAccountCpu += await measureLoginCpu(newAccount().email)
     }
-    const ratio = unknown / wrong
+    const ratio = unknownAccountCpu / wrongPasswordCpu
     assert.ok(ratio > 0.5 && ratio < 2, `unknown takes ${ratio.toFixed(2)} of the work of a wrong password`)
   })
 
   test('e-mail addresses are the same in upper and lower case', async t => {
     const { account } = await signedIn(t, site.server)
     await new Client(t, site.server).login({ ...account, email: account.email.toUpperCase() })
-    const again = new Client(t, site.server)
-    await again.get('/signup')
-    const reply = await again.post('/signup', { ...newAccount(), email: account.email.toUpperCase() })
-    assert.equal(reply.status, 400)
-    assert.equal(findInput(reply.text, 'email')?.['aria-invalid'], 'true')
+    const second = new Client(t, site.server)
+    await second.get('/signup')
+    const response = await second.post('/signup', { ...newAccount(), email: account.email.toUpperCase() })
+    assert.equal(response.status, 400)
+    assert.equal(findInput(response.text, 'email')?.['aria-invalid'], 'true')
   })
 
   test('two people who sign up with one e-mail at the same moment get one account', async t => {
     const account = newAccount()
     const clients = [new Client(t, site.server), new Client(t, site.server)]
     for (const client of clients) await client.get('/signup')
-    const replies = await Promise.all(clients.map(client => client.post('/signup', { ...account })))
-    assert.deepEqual(replies.map(reply => reply.status).sort(), [303, 400])
+    const responses = await Promise.all(clients.map(client => client.post('/signup', { ...account })))
+    assert.deepEqual(responses.map(response => response.status).sort(), [303, 400])
   })
 
   test('what is wrong with a sign-up is told at its field, with what was typed kept', async t => {
-    const good = newAccount()
+    const valid = newAccount()
     for (const [field, value] of [
       ['email', ''],
       ['email', 'ana'],
@@ -199,36 +199,36 @@ forEachEngine('accounts', engine => {
     ] as const) {
       const client = new Client(t, site.server)
       await client.get('/signup')
-      const reply = await client.post('/signup', { ...good, [field]: value })
+      const response = await client.post('/signup', { ...valid, [field]: value })
       const label = `${field}=${JSON.stringify(value.slice(0, 20))}`
-      assert.equal(reply.status, 400, label)
-      assert.equal(findInput(reply.text, field)?.['aria-invalid'], 'true', label)
+      assert.equal(response.status, 400, label)
+      assert.equal(findInput(response.text, field)?.['aria-invalid'], 'true', label)
       for (const other of ['email', 'name'] as const) {
-        if (other !== field) assert.equal(findInput(reply.text, other)?.value, good[other], label)
+        if (other !== field) assert.equal(findInput(response.text, other)?.value, valid[other], label)
       }
-      assert.equal(findInput(reply.text, 'password')?.value ?? '', '', 'a password is never sent back')
+      assert.equal(findInput(response.text, 'password')?.value ?? '', '', 'a password is never sent back')
     }
   })
 
   test('whoever signs up with an email that looks mistyped is asked first, and has a button for either', async t => {
     const tag = newAccount().email.split('@')[0]
-    for (const [answer, kept] of [
+    for (const [chosen, entered] of [
       [`${tag}.a@gmail.com`, `${tag}.a@gmail`],
       [`${tag}.b@gmail`, `${tag}.b@gmail`]
     ] as const) {
       const client = new Client(t, site.server)
       await client.get('/signup')
-      const account = { ...newAccount(), email: kept }
-      const asked = await client.post('/signup', { ...account, ask: '1' })
-      assert.equal(asked.status, 400)
+      const account = { ...newAccount(), email: entered }
+      const confirmation = await client.post('/signup', { ...account, ask: '1' })
+      assert.equal(confirmation.status, 400)
       assert.equal(await client.isSignedIn(), false)
-      const buttons = findTags(asked.text, 'button')
-      const answers = buttons.filter(({ name }) => name === 'sure').map(({ value }) => value)
-      assert.deepEqual(answers, [`${kept}.com`, kept])
-      const [, form = ''] = asked.text.split(`action="/signup"`)
+      const buttons = findTags(confirmation.text, 'button')
+      const choices = buttons.filter(({ name }) => name === 'sure').map(({ value }) => value)
+      assert.deepEqual(choices, [`${entered}.com`, entered])
+      const [, form = ''] = confirmation.text.split(`action="/signup"`)
       assert.equal(findTags(form, 'button')[0]?.name, 'ask', 'what the Enter key presses')
-      assert.equal((await client.post('/signup', { ...account, sure: answer })).status, 303)
-      await new Client(t, site.server).login({ ...account, email: answer })
+      assert.equal((await client.post('/signup', { ...account, sure: chosen })).status, 303)
+      await new Client(t, site.server).login({ ...account, email: chosen })
     }
   })
 
@@ -241,49 +241,53 @@ forEachEngine('accounts', engine => {
 
   test('the login says what to do with a forgotten password', async t => {
     const { text } = await new Client(t, site.server).get('/login')
-    assert.ok(visibleText(text).includes(translator('pt')('login.forgotten')))
+    assert.ok(visibleText(text).includes(getTranslatorForLanguage('pt')('login.forgotten')))
   })
 
   test('a change of password needs the current one, and the new one twice', async t => {
     const client = await signedIn(t, site.server)
     const { password } = client.account
-    const fresh = 'uma frase bem comprida'
+    const newPassword = 'uma frase bem comprida'
     for (const [field, form] of [
-      ['password', { password: 'wrong one', new_password: fresh, new_password_again: fresh }],
+      ['password', { password: 'wrong one', new_password: newPassword, new_password_again: newPassword }],
       ['new_password', { password, new_password: 'short', new_password_again: 'short' }],
-      ['new_password_again', { password, new_password: fresh, new_password_again: `${fresh}!` }]
+      ['new_password_again', { password, new_password: newPassword, new_password_again: `${newPassword}!` }]
     ] as const) {
       await client.get('/conta')
-      const reply = await client.post('/conta/password', { ...form })
-      assert.equal(reply.status, 400, field)
-      const input = findTags(reply.text, 'input').find(({ id }) => id === `f-${field}`)
+      const response = await client.post('/conta/password', { ...form })
+      assert.equal(response.status, 400, field)
+      const input = findTags(response.text, 'input').find(({ id }) => id === `f-${field}`)
       assert.equal(input?.['aria-invalid'], 'true', field)
-      assert.ok(!reply.text.includes(fresh), 'a password is never sent back')
+      assert.ok(!response.text.includes(newPassword), 'a password is never sent back')
     }
     await client.get('/conta')
-    const reply = await client.post('/conta/password', { password, new_password: fresh, new_password_again: fresh })
-    assert.equal(reply.status, 303)
+    const response = await client.post('/conta/password', {
+      password,
+      new_password: newPassword,
+      new_password_again: newPassword
+    })
+    assert.equal(response.status, 303)
     assert.ok(await client.isSignedIn(), 'the session that changed it goes on')
     const other = new Client(t, site.server)
     assert.notEqual((await other.tryLogin(client.account)).status, 303)
-    await other.login({ ...client.account, password: fresh })
+    await other.login({ ...client.account, password: newPassword })
   })
 
   test('the account’s page has its forms in closed sections that say what is there, and opens the one that was refused', async t => {
     const client = await signedIn(t, site.server)
     await new Client(t, site.server).login(client.account)
-    const sections = (html: string) => findTags(html, 'details').map(({ open }) => open !== undefined)
+    const getOpenStates = (html: string) => findTags(html, 'details').map(({ open }) => open !== undefined)
     const { text } = await client.get('/conta')
-    assert.deepEqual(sections(text), [false, false, false, false])
-    const shown = [...text.matchAll(/<summary>(.*?)<\/summary>/gs)].map(([, inside = '']) => visibleText(inside))
-    assert.ok(shown[0]?.includes(`${client.account.name} · ${client.account.email}`))
-    assert.ok(shown[2]?.includes(translator('pt')('account.sessions.count', { count: 2 })))
+    assert.deepEqual(getOpenStates(text), [false, false, false, false])
+    const summaries = [...text.matchAll(/<summary>(.*?)<\/summary>/gs)].map(([, inside = '']) => visibleText(inside))
+    assert.ok(summaries[0]?.includes(`${client.account.name} · ${client.account.email}`))
+    assert.ok(summaries[2]?.includes(getTranslatorForLanguage('pt')('account.sessions.count', { count: 2 })))
     for (const [index, path] of ['identidade', 'password', 'sessoes'].entries()) {
       await client.get('/conta')
-      const refused = await client.post(`/conta/${path}`, { password: '' })
-      assert.equal(refused.status, 400)
+      const rejected = await client.post(`/conta/${path}`, { password: '' })
+      assert.equal(rejected.status, 400)
       assert.deepEqual(
-        sections(refused.text),
+        getOpenStates(rejected.text),
         [0, 1, 2, 3].map(section => section === index),
         path
       )
@@ -303,9 +307,9 @@ forEachEngine('accounts', engine => {
     const client = await signedIn(t, site.server)
     const other = new Client(t, site.server)
     await other.login(client.account)
-    const fresh = 'outra frase bem comprida'
+    const newPassword = 'outra frase bem comprida'
     await client.get('/conta')
-    const form = { password: client.account.password, new_password: fresh, new_password_again: fresh }
+    const form = { password: client.account.password, new_password: newPassword, new_password_again: newPassword }
     assert.equal((await client.post('/conta/password', form)).status, 303)
     assert.equal(await other.isSignedIn(), false)
   })
@@ -317,9 +321,9 @@ forEachEngine('accounts', engine => {
     assert.equal(page.headers.location, '/login?next=%2Fconta')
     await client.get('/login')
     for (const path of ['/conta/password', '/conta/sessoes', '/carrinho/', '/apagar_artigo']) {
-      const reply = await client.post(path, { id: '1', password: 'a', product_type: 'a', quantity: '1', local: 'a' })
-      assert.ok([302, 303].includes(reply.status), `${path} answered ${reply.status}`)
-      assert.match(reply.headers.location ?? '', /^\/login/)
+      const response = await client.post(path, { id: '1', password: 'a', product_type: 'a', quantity: '1', local: 'a' })
+      assert.ok([302, 303].includes(response.status), `${path} answered ${response.status}`)
+      assert.match(response.headers.location ?? '', /^\/login/)
     }
   })
 
@@ -343,12 +347,12 @@ forEachEngine(
     test('nobody can sign up', async t => {
       const client = new Client(t, site.server)
       const page = await client.get('/signup')
-      assert.ok([403, 404].includes(page.status), `answered ${page.status}`)
+      assert.ok([403, 404].includes(page.status), `status ${page.status}`)
       for (const path of ['/', '/signup', '/login']) {
         assert.doesNotMatch((await client.get(path)).text, /(href|action)="\/signup/, path)
       }
-      const reply = await client.post('/signup', { ...newAccount() })
-      assert.ok([403, 404].includes(reply.status), `answered ${reply.status}`)
+      const response = await client.post('/signup', { ...newAccount() })
+      assert.ok([403, 404].includes(response.status), `status ${response.status}`)
     })
   },
   ['sqlite']

@@ -1,28 +1,28 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import {
-  addedIn,
-  apiSite,
+  type ApiClient,
   assertProblem,
-  folderOfFiles,
+  createFilesDir,
+  createPhoto,
   forEachEngine,
-  itemIn,
-  type Program,
-  pathOf,
-  photo,
-  type Reply,
+  parseAddedPicture,
+  parseItemResponse,
   request,
   type Scope,
-  sendPicture
+  sharedApiSite,
+  stripApiPrefix,
+  type TestResponse,
+  uploadPictureViaApi
 } from '../helper.ts'
 
 /** An ETag as it comes back through proxies, and in the lists that RFC 9110 allows. Several of one name are several lines. */
-const waysBack = (tag: string): (string | string[])[] => {
+const matchingHeaders = (tag: string): (string | string[])[] => {
   const bare = tag.slice(1, -1)
   return [
     tag,
     `W/${tag}`,
-    ...['-gzip', '-br', '-zstd', '-deflate', '--gzip', ';gzip', ':gzip'].map(packed => `"${bare}${packed}"`),
+    ...['-gzip', '-br', '-zstd', '-deflate', '--gzip', ';gzip', ':gzip'].map(suffix => `"${bare}${suffix}"`),
     `W/"${bare}-gzip"`,
     `"x", ${tag}`,
     `"0",W/"${bare}-gzip" , "a, b"`,
@@ -34,10 +34,10 @@ const waysBack = (tag: string): (string | string[])[] => {
 }
 
 /** Of the ways back one for each part that reads them. */
-const someWaysBack = (tag: string) => [`"x", W/${tag}`, `"${tag.slice(1, -1)}-gzip"`]
+const sampleMatchingHeaders = (tag: string) => [`"x", W/${tag}`, `"${tag.slice(1, -1)}-gzip"`]
 
 /** What names nothing that is there. */
-const others = (tag: string): string[] => {
+const nonMatchingHeaders = (tag: string): string[] => {
   const bare = tag.slice(1, -1)
   return [
     '',
@@ -57,23 +57,23 @@ const others = (tag: string): string[] => {
 forEachEngine(
   'an ETag',
   engine => {
-    const { site, member } = apiSite(engine, undefined, { FILES_DIR: folderOfFiles(), FILES_MS: '60000' })
+    const { site, createUser } = sharedApiSite(engine, undefined, { FILES_DIR: createFilesDir(), FILES_MS: '60000' })
 
-    const withPicture = async (t: Scope) => {
-      const { client, program } = await member(t)
-      const { id } = itemIn(await program.post('/lists/first/items', { name: 'Iogurte', shop: 'Lidl' }))
+    const createItemWithPicture = async (t: Scope) => {
+      const { client, apiClient } = await createUser(t)
+      const { id } = parseItemResponse(await apiClient.post('/lists/first/items', { name: 'Iogurte', shop: 'Lidl' }))
       const path = `/lists/first/items/${id}`
-      const picture = addedIn(await sendPicture(program, `${path}/pictures`, await photo()))
-      return { client, program, path, picture }
+      const picture = parseAddedPicture(await uploadPictureViaApi(apiClient, `${path}/pictures`, await createPhoto()))
+      return { client, apiClient, path, picture }
     }
 
     test('comes back in many forms, and what it names is not sent again', async t => {
-      const { client, program, path, picture } = await withPicture(t)
-      const token = { authorization: `Bearer ${program.token}` }
+      const { client, apiClient, path, picture } = await createItemWithPicture(t)
+      const token = { authorization: `Bearer ${apiClient.token}` }
       await client.get('/carrinho/')
-      const style = /\/static\/main\.\w+\.css/.exec((await client.get('/carrinho/')).text)?.[0] ?? ''
+      const stylesheetPath = /\/static\/main\.\w+\.css/.exec((await client.get('/carrinho/')).text)?.[0] ?? ''
       const page = `/carrinho/fotografia/${picture.id}`
-      for (const [where, headers] of [
+      for (const [url, headers] of [
         ['/api/v1/lists/first', token],
         ['/api/v1/lists/first/items', token],
         [`/api/v1${path}`, token],
@@ -81,85 +81,104 @@ forEachEngine(
         [picture.url, token],
         [picture.thumbnailUrl, token],
         [page, { cookie: [...client.cookies].map(pair => pair.join('=')).join('; ') }],
-        [style, {}],
-        [style, { 'accept-encoding': 'br' }]
+        [stylesheetPath, {}],
+        [stylesheetPath, { 'accept-encoding': 'br' }]
       ] as const) {
-        const ask = (known?: string | string[]) =>
-          request(`${site.server.url}${where}`, {
-            headers: { ...headers, ...(known === undefined ? {} : { 'if-none-match': known }) }
+        const get = (ifNoneMatch?: string | string[]) =>
+          request(`${site.server.url}${url}`, {
+            headers: { ...headers, ...(ifNoneMatch === undefined ? {} : { 'if-none-match': ifNoneMatch }) }
           })
-        const { status, headers: first } = await ask()
+        const { status, headers: first } = await get()
         const tag = first.etag ?? ''
-        assert.equal(status, 200, where)
-        for (const known of (where.endsWith(path) ? waysBack : someWaysBack)(tag)) {
-          const reply = await ask(known)
-          assert.deepEqual([reply.status, reply.headers.etag, reply.bytes], [304, tag, 0], `${where} ${known}`)
+        assert.equal(status, 200, url)
+        for (const ifNoneMatch of (url.endsWith(path) ? matchingHeaders : sampleMatchingHeaders)(tag)) {
+          const response = await get(ifNoneMatch)
+          assert.deepEqual(
+            [response.status, response.headers.etag, response.bytes],
+            [304, tag, 0],
+            `${url} ${ifNoneMatch}`
+          )
         }
-        if (!where.endsWith(path)) continue
-        for (const known of others(tag)) assert.equal((await ask(known)).status, 200, `${where} ${known}`)
+        if (!url.endsWith(path)) continue
+        for (const ifNoneMatch of nonMatchingHeaders(tag))
+          assert.equal((await get(ifNoneMatch)).status, 200, `${url} ${ifNoneMatch}`)
       }
     })
 
     test('of a file packed here is not that of the file itself, which a cache may keep beside it', async t => {
-      const { client } = await member(t)
-      const style = /\/static\/main\.\w+\.css/.exec((await client.get('/carrinho/')).text)?.[0] ?? ''
-      const ask = (headers: Record<string, string>) => request(`${site.server.url}${style}`, { headers })
-      const packed = await ask({ 'accept-encoding': 'gzip' })
-      assert.equal(packed.headers['content-encoding'], 'gzip')
-      assert.equal((await ask({ 'if-none-match': packed.headers.etag ?? '' })).status, 200)
+      const { client } = await createUser(t)
+      const stylesheetPath = /\/static\/main\.\w+\.css/.exec((await client.get('/carrinho/')).text)?.[0] ?? ''
+      const get = (headers: Record<string, string>) => request(`${site.server.url}${stylesheetPath}`, { headers })
+      const compressed = await get({ 'accept-encoding': 'gzip' })
+      assert.equal(compressed.headers['content-encoding'], 'gzip')
+      assert.equal((await get({ 'if-none-match': compressed.headers.etag ?? '' })).status, 200)
     })
 
     test('comes back in many forms as If-Match, and each write heeds it', async t => {
-      const { program, path, picture } = await withPicture(t)
-      const list = (await program.post('/lists', { name: 'Praia' })).json() as { id: string }
+      const { apiClient, path, picture } = await createItemWithPicture(t)
+      const list = (await apiClient.post('/lists', { name: 'Praia' })).json() as { id: string }
       let n = 0
-      const writes: Record<string, [string, (call: object) => Promise<Reply>]> = {
-        'an item': [path, call => program.patch(path, { quantity: ++n }, call)],
-        'a list': [`/lists/${list.id}`, call => program.patch(`/lists/${list.id}`, { name: `Praia ${++n}` }, call)],
-        'the order of shops': ['/shops', call => program.put('/shops', { shops: [`Loja ${++n}`] }, call)],
+      const writes: Record<string, [string, (options: object) => Promise<TestResponse>]> = {
+        'an item': [path, options => apiClient.patch(path, { quantity: ++n }, options)],
+        'a list': [
+          `/lists/${list.id}`,
+          options => apiClient.patch(`/lists/${list.id}`, { name: `Praia ${++n}` }, options)
+        ],
+        'the order of shops': ['/shops', options => apiClient.put('/shops', { shops: [`Loja ${++n}`] }, options)],
         'the order in a shop': [
           '/shops/items?shop=Lidl',
-          call => program.put('/shops/items?shop=Lidl', { items: [`Pão ${++n}`] }, call)
+          options => apiClient.put('/shops/items?shop=Lidl', { items: [`Pão ${++n}`] }, options)
         ]
       }
-      for (const [what, [at, write]] of Object.entries(writes)) {
-        const tagNow = async () => String((await program.get(at)).headers.etag)
-        const [wrong, ways] = at === path ? [others(await tagNow()), waysBack] : [['W/"x-gzip"'], someWaysBack]
-        for (const seen of wrong) {
-          assertProblem(await write({ headers: { 'if-match': seen } }), 412, 'precondition_failed')
+      for (const [label, [etagPath, write]] of Object.entries(writes)) {
+        const getCurrentEtag = async () => String((await apiClient.get(etagPath)).headers.etag)
+        const [nonMatching, matching] =
+          etagPath === path
+            ? [nonMatchingHeaders(await getCurrentEtag()), matchingHeaders]
+            : [['W/"x-gzip"'], sampleMatchingHeaders]
+        for (const ifMatch of nonMatching) {
+          assertProblem(await write({ headers: { 'if-match': ifMatch } }), 412, 'precondition_failed')
         }
-        for (const index of ways('""').keys()) {
-          const seen = ways(await tagNow())[index]
-          const reply = await write({ headers: { 'if-match': seen } })
-          assert.equal(reply.status, 200, `${what} ${seen}: ${reply.text}`)
+        for (const index of matching('""').keys()) {
+          const ifMatch = matching(await getCurrentEtag())[index]
+          const response = await write({ headers: { 'if-match': ifMatch } })
+          assert.equal(response.status, 200, `${label} ${ifMatch}: ${response.text}`)
         }
       }
       const removals: [string, string, string][] = [
-        [path, pathOf(picture.url), 'a picture'],
+        [path, stripApiPrefix(picture.url), 'a picture'],
         [path, path, 'an item'],
         [`/lists/${list.id}`, `/lists/${list.id}`, 'a list']
       ]
-      for (const [at, gone, what] of removals) await removeAsSeen(program, at, gone, what)
+      for (const [etagPath, deletePath, label] of removals)
+        await assertConditionalDelete(apiClient, etagPath, deletePath, label)
     })
 
     test('in another form is the same request under the same key', async t => {
-      const { program, path } = await withPicture(t)
-      const tag = String((await program.get(path)).headers.etag)
+      const { apiClient, path } = await createItemWithPicture(t)
+      const tag = String((await apiClient.get(path)).headers.etag)
       const key = { 'idempotency-key': 'once' }
-      const first = await program.patch(path, { quantity: 7 }, { headers: { ...key, 'if-match': tag } })
-      const again = await program.patch(path, { quantity: 7 }, { headers: { ...key, 'if-match': `W/${tag}` } })
-      assert.deepEqual([again.status, again.headers['idempotency-replayed']], [200, 'true'])
-      assert.deepEqual(again.json(), first.json())
+      const first = await apiClient.patch(path, { quantity: 7 }, { headers: { ...key, 'if-match': tag } })
+      const replay = await apiClient.patch(path, { quantity: 7 }, { headers: { ...key, 'if-match': `W/${tag}` } })
+      assert.deepEqual([replay.status, replay.headers['idempotency-replayed']], [200, 'true'])
+      assert.deepEqual(replay.json(), first.json())
     })
   },
   ['sqlite']
 )
 
 /** Refused by what was never there, done by what a proxy made of the ETag. */
-async function removeAsSeen(program: Program, at: string, gone: string, what: string): Promise<void> {
-  const tag = String((await program.get(at)).headers.etag)
-  const refused = await program.delete(gone, { headers: { 'if-match': 'W/"0-gzip"' } })
-  assertProblem(refused, 412, 'precondition_failed')
-  const done = await program.delete(gone, { headers: { 'if-match': `"0", W/${tag.replace(/"$/, '-gzip"')}` } })
-  assert.equal(done.status, 200, `${what}: ${done.text}`)
+async function assertConditionalDelete(
+  apiClient: ApiClient,
+  etagPath: string,
+  deletePath: string,
+  label: string
+): Promise<void> {
+  const tag = String((await apiClient.get(etagPath)).headers.etag)
+  const rejected = await apiClient.delete(deletePath, { headers: { 'if-match': 'W/"0-gzip"' } })
+  assertProblem(rejected, 412, 'precondition_failed')
+  const accepted = await apiClient.delete(deletePath, {
+    headers: { 'if-match': `"0", W/${tag.replace(/"$/, '-gzip"')}` }
+  })
+  assert.equal(accepted.status, 200, `${label}: ${accepted.text}`)
 }

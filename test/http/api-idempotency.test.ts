@@ -4,44 +4,44 @@ import { test } from 'node:test'
 import mysql from 'mysql2/promise'
 import pg from 'pg'
 import {
-  anyVersion,
-  apiSite,
+  ApiClient,
   assertProblem,
+  createApiToken,
+  createTestDatabase,
   defer,
   type Engine,
   eventually,
   forEachEngine,
-  freshDatabase,
-  itemIn,
-  listIn,
-  Program,
-  type Reply,
+  IF_MATCH_ANY,
+  parseItemResponse,
+  parseListResponse,
   type Scope,
+  sharedApiSite,
   sharedSite,
   signedIn,
   startServer,
-  tcpProxy,
-  tokenFor
+  startTcpProxy,
+  type TestResponse
 } from '../helper.ts'
 
 forEachEngine('the API’s keys and versions', engine => {
-  const { site, member, items, countOf } = apiSite(engine)
+  const { site, createUser, getItems, countRows } = sharedApiSite(engine)
 
   test('a write without a key, or with no key, is refused; with the same key it is done once and answers the same', async t => {
-    const { program } = await member(t)
+    const { apiClient } = await createUser(t)
     const body = { name: 'Ovos', quantity: 12 }
     for (const key of [undefined, '', ' ', 'two words', '"', '""', 'x'.repeat(201), 'chave é', 'a"b']) {
       const raw = Buffer.from(key ?? '', 'utf8').toString('latin1')
-      const refused = await program.post('/lists/first/items', body, {
+      const rejected = await apiClient.post('/lists/first/items', body, {
         headers: { 'idempotency-key': key === undefined ? undefined : raw }
       })
-      assert.equal(refused.status, 400, String(key))
-      assertProblem(refused, 400, key === undefined ? 'key_missing' : 'key_malformed')
+      assert.equal(rejected.status, 400, String(key))
+      assertProblem(rejected, 400, key === undefined ? 'key_missing' : 'key_malformed')
     }
-    assert.equal((await items(program)).length, 0)
+    assert.equal((await getItems(apiClient)).length, 0)
 
-    const list = listIn(await program.post('/lists', { name: 'Festa' }))
-    const id = itemIn(await program.post('/lists/first/items', { ...body, id: randomUUID() })).id
+    const list = parseListResponse(await apiClient.post('/lists', { name: 'Festa' }))
+    const id = parseItemResponse(await apiClient.post('/lists/first/items', { ...body, id: randomUUID() })).id
     const steps: [string, string, unknown, unknown][] = [
       ['POST', '/lists/first/items', body, { ...body, quantity: 6 }],
       ['POST', '/lists/first/items', { ...body, id: randomUUID() }, { ...body, id: randomUUID() }],
@@ -53,62 +53,65 @@ forEachEngine('the API’s keys and versions', engine => {
       ['DELETE', `/lists/${list.id}`, undefined, undefined],
       ['POST', `/lists/${list.id}/restore`, undefined, undefined]
     ]
-    for (const [method, path, one, other] of steps) {
+    for (const [method, path, originalBody, otherBody] of steps) {
       const key = `"${randomUUID()}"`
       const headers = { 'idempotency-key': key, ...(method === 'POST' ? {} : { 'if-match': '*' }) }
-      const first = await program.call(method, path, { body: one, headers })
+      const first = await apiClient.call(method, path, { body: originalBody, headers })
       assert.ok(first.status < 300, `${method} ${path}: ${first.text}`)
       assert.equal(first.headers['idempotency-replayed'], undefined)
-      const before = await countOf('changes')
-      const [again, once] = await Promise.all([1, 2].map(() => program.call(method, path, { body: one, headers })))
-      for (const repeated of [again, once]) {
-        assert.equal(repeated?.status, first.status, `${method} ${path}: ${repeated?.text}`)
-        assert.deepEqual(repeated?.json(), first.json())
-        assert.equal(repeated?.headers['idempotency-replayed'], 'true')
+      const before = await countRows('changes')
+      const [replay, secondReplay] = await Promise.all(
+        [1, 2].map(() => apiClient.call(method, path, { body: originalBody, headers }))
+      )
+      for (const response of [replay, secondReplay]) {
+        assert.equal(response?.status, first.status, `${method} ${path}: ${response?.text}`)
+        assert.deepEqual(response?.json(), first.json())
+        assert.equal(response?.headers['idempotency-replayed'], 'true')
       }
-      if (other !== undefined) {
-        assertProblem(await program.call(method, path, { body: other, headers }), 422, 'key_reused')
+      if (otherBody !== undefined) {
+        assertProblem(await apiClient.call(method, path, { body: otherBody, headers }), 422, 'key_reused')
       }
-      assertProblem(await program.post('/lists/first/items', { name: 'Outra coisa' }, { headers }), 422, 'key_reused')
-      assert.equal(await countOf('changes'), before, `${method} ${path} did more`)
+      assertProblem(await apiClient.post('/lists/first/items', { name: 'Outra coisa' }, { headers }), 422, 'key_reused')
+      assert.equal(await countRows('changes'), before, `${method} ${path} did more`)
     }
   })
 
   test('the same request at the same moment is one, through another server as well', async t => {
-    const { client, program } = await member(t)
-    const secondServer = () => startServer(t, { ...site.database.env, API_LIMIT: '100000' })
-    const elsewhere = engine === 'sqlite' ? program : new Program(await secondServer(), program.token)
+    const { client, apiClient } = await createUser(t)
+    const startSecondServer = () => startServer(t, { ...site.database.env, API_LIMIT: '100000' })
+    const otherServerClient =
+      engine === 'sqlite' ? apiClient : new ApiClient(await startSecondServer(), apiClient.token)
     for (let round = 0; round < 10; round++) {
       const headers = { 'idempotency-key': randomUUID() }
-      const replies = await Promise.all(
-        [program, elsewhere, program, elsewhere].map(one =>
-          one.post('/lists/first/items', { name: `Pera ${round}` }, { headers })
+      const responses = await Promise.all(
+        [apiClient, otherServerClient, apiClient, otherServerClient].map(sender =>
+          sender.post('/lists/first/items', { name: `Pera ${round}` }, { headers })
         )
       )
-      const [first] = replies
-      for (const reply of replies) {
-        assert.equal(reply.status, 201, reply.text)
-        assert.deepEqual(reply.json(), first?.json())
+      const [first] = responses
+      for (const response of responses) {
+        assert.equal(response.status, 201, response.text)
+        assert.deepEqual(response.json(), first?.json())
       }
     }
     assert.equal((await client.items()).length, 10)
   })
 
   test('a repeated request gets the answer of the first, whatever happened since', async t => {
-    const { program } = await member(t)
-    const list = listIn(await program.post('/lists', { name: 'Festa' }))
+    const { apiClient } = await createUser(t)
+    const list = parseListResponse(await apiClient.post('/lists', { name: 'Festa' }))
     const base = `/lists/${list.id}`
     const id = randomUUID()
-    await program.post(`${base}/items`, { name: 'Leite', quantity: 2, note: 'fresco', id })
-    const { id: number } = itemIn(await program.post(`${base}/items`, { name: 'Pão', shop: 'Padaria' }))
-    const sent: [string, string, unknown][] = [
+    await apiClient.post(`${base}/items`, { name: 'Leite', quantity: 2, note: 'fresco', id })
+    const { id: numericId } = parseItemResponse(await apiClient.post(`${base}/items`, { name: 'Pão', shop: 'Padaria' }))
+    const writes: [string, string, unknown][] = [
       ['PATCH', `${base}/items/${id}`, { done: true }],
       ['POST', `${base}/items/${id}/adjust`, { by: 1 }],
       ['PATCH', `${base}/items/${id}`, { name: 'Leite magro', shop: 'Lidl' }],
       // It is so already.
       ['PATCH', `${base}/items/${id}`, { name: 'Leite magro' }],
-      ['PATCH', `${base}/items/${number}`, { quantity: 4 }],
-      ['POST', `${base}/items/${number}/adjust`, { by: 0.5 }],
+      ['PATCH', `${base}/items/${numericId}`, { quantity: 4 }],
+      ['POST', `${base}/items/${numericId}/adjust`, { by: 0.5 }],
       ['POST', `${base}/items`, { name: 'pão', shop: 'Padaria', quantity: 3, merge: true }],
       ['PATCH', base, { name: 'Anos' }],
       ['PATCH', base, { isPutAway: true }],
@@ -116,39 +119,39 @@ forEachEngine('the API’s keys and versions', engine => {
       ['PATCH', base, { isTemplate: true }],
       ['POST', '/lists', { name: 'Praia' }]
     ]
-    const calls = sent.map(([method, path, body]) => ({
+    const calls = writes.map(([method, path, body]) => ({
       ...{ method, path, body },
       headers: { 'idempotency-key': randomUUID(), 'if-match': '*' }
     }))
-    const answers: Reply[] = []
+    const originals: TestResponse[] = []
     for (const { method, path, ...call } of calls) {
-      const reply = await program.call(method, path, call)
-      assert.ok(reply.status < 300, `${method} ${path}: ${reply.text}`)
-      answers.push(reply)
+      const response = await apiClient.call(method, path, call)
+      assert.ok(response.status < 300, `${method} ${path}: ${response.text}`)
+      originals.push(response)
     }
-    const repeated = async (what: string) => {
-      const before = await countOf('changes')
+    const assertReplayed = async (label: string) => {
+      const before = await countRows('changes')
       for (const [index, { method, path, ...call }] of calls.entries()) {
-        const [first, again] = [answers[index], await program.call(method, path, call)]
+        const [first, replay] = [originals[index], await apiClient.call(method, path, call)]
         assert.deepEqual(
-          [again.status, again.json(), again.headers.etag, again.headers['idempotency-replayed']],
+          [replay.status, replay.json(), replay.headers.etag, replay.headers['idempotency-replayed']],
           [first?.status, first?.json(), first?.headers.etag, 'true'],
-          `${what}: ${method} ${path} ${JSON.stringify(call.body)}`
+          `${label}: ${method} ${path} ${JSON.stringify(call.body)}`
         )
       }
-      assert.equal(await countOf('changes'), before)
+      assert.equal(await countRows('changes'), before)
     }
-    await repeated('at once')
-    await program.patch(`${base}/items/${id}`, { quantity: 9, note: '', done: false }, anyVersion)
-    await program.patch(base, { name: 'Outra' }, anyVersion)
-    await repeated('changed')
-    await program.delete(`${base}/items/${id}`)
-    await program.post(`${base}/move`, { items: [number], to: 'first' })
-    await repeated('deleted, and moved away')
-    await program.delete(base, anyVersion)
-    await repeated('with the list removed')
-    await program.post(`${base}/restore`)
-    await repeated('restored')
+    await assertReplayed('at once')
+    await apiClient.patch(`${base}/items/${id}`, { quantity: 9, note: '', done: false }, IF_MATCH_ANY)
+    await apiClient.patch(base, { name: 'Outra' }, IF_MATCH_ANY)
+    await assertReplayed('changed')
+    await apiClient.delete(`${base}/items/${id}`)
+    await apiClient.post(`${base}/move`, { items: [numericId], to: 'first' })
+    await assertReplayed('deleted, and moved away')
+    await apiClient.delete(base, IF_MATCH_ANY)
+    await assertReplayed('with the list removed')
+    await apiClient.post(`${base}/restore`)
+    await assertReplayed('restored')
   })
 })
 
@@ -159,25 +162,28 @@ forEachEngine(
 
     test('is in progress for who sends it again, and when it is done both are one', async t => {
       const { account } = await signedIn(t, site.server)
-      const program = new Program(site.server, await tokenFor(site, account.email, 'write'))
-      await program.post('/lists/first/items', { name: 'Sal' })
-      const lock = await holdLists(t, engine, site.database.url as string)
+      const apiClient = new ApiClient(site.server, await createApiToken(site, account.email, 'write'))
+      await apiClient.post('/lists/first/items', { name: 'Sal' })
+      const lock = await lockAllLists(t, engine, site.database.url as string)
       const headers = { 'idempotency-key': randomUUID() }
-      const send = () => program.post('/lists/first/items', { name: 'Açúcar' }, { headers })
-      const both = [send(), send()]
-      const early = await Promise.race(both)
+      const send = () => apiClient.post('/lists/first/items', { name: 'Açúcar' }, { headers })
+      const pending = [send(), send()]
+      const early = await Promise.race(pending)
       assertProblem(early, 409, 'in_progress')
       assert.equal(early.headers['retry-after'], '1')
       // Another one waits, too, but is not the same.
-      const other = program.post('/lists/first/items', { name: 'Mel' })
+      const other = apiClient.post('/lists/first/items', { name: 'Mel' })
       await lock.release()
-      const replies = await Promise.all(both)
-      assert.deepEqual(replies.map(({ status }) => status).sort(), [201, 409])
-      const done = replies.find(({ status }) => status === 201)
+      const responses = await Promise.all(pending)
+      assert.deepEqual(responses.map(({ status }) => status).sort(), [201, 409])
+      const succeeded = responses.find(({ status }) => status === 201)
       assert.equal((await other).status, 201)
-      const again = await send()
-      assert.deepEqual([again.status, again.json(), again.headers['idempotency-replayed']], [201, done?.json(), 'true'])
-      assertProblem(await program.post('/lists/first/items', { name: 'Fel' }, { headers }), 422, 'key_reused')
+      const replay = await send()
+      assert.deepEqual(
+        [replay.status, replay.json(), replay.headers['idempotency-replayed']],
+        [201, succeeded?.json(), 'true']
+      )
+      assertProblem(await apiClient.post('/lists/first/items', { name: 'Fel' }, { headers }), 422, 'key_reused')
     })
   },
   ['mariadb', 'postgres']
@@ -187,38 +193,38 @@ forEachEngine(
   'the API without its database',
   engine => {
     test('says so within the deadline, with when to come again, and what is sent again under its key is done once', async t => {
-      const database = await freshDatabase(t, engine)
-      const way = await tcpProxy(t, Number(new URL(database.url as string).port))
-      const server = await startServer(t, database.envThrough(way.port))
+      const database = await createTestDatabase(t, engine)
+      const proxy = await startTcpProxy(t, Number(new URL(database.url as string).port))
+      const server = await startServer(t, database.envWithPort(proxy.port))
       const { account } = await signedIn(t, server)
-      const program = new Program(server, await tokenFor({ database }, account.email, 'write'))
-      const { id } = itemIn(await program.post('/lists/first/items', { name: 'Sal' }))
+      const apiClient = new ApiClient(server, await createApiToken({ database }, account.email, 'write'))
+      const { id } = parseItemResponse(await apiClient.post('/lists/first/items', { name: 'Sal' }))
       let added = 1
-      for (const goAway of [() => way.cut(), () => way.freeze()]) {
+      for (const breakConnection of [() => proxy.cut(), () => proxy.freeze()]) {
         const writes = ['Mel', 'Pera'].map(
           name => () =>
-            program.post('/lists/first/items', { name }, { headers: { 'idempotency-key': `${name}-${added}` } })
+            apiClient.post('/lists/first/items', { name }, { headers: { 'idempotency-key': `${name}-${added}` } })
         )
-        await goAway()
-        const replies = await Promise.all([
-          program.get('/lists/first/items'),
-          program.get('/account'),
-          program.patch(`/lists/first/items/${id}`, { done: true }, anyVersion),
+        await breakConnection()
+        const responses = await Promise.all([
+          apiClient.get('/lists/first/items'),
+          apiClient.get('/account'),
+          apiClient.patch(`/lists/first/items/${id}`, { done: true }, IF_MATCH_ANY),
           ...writes.map(write => write())
         ])
-        for (const reply of replies) {
-          assertProblem(reply, 503, 'database_unavailable')
-          assert.ok(Number(reply.headers['retry-after']) > 0, reply.headers['retry-after'])
+        for (const response of responses) {
+          assertProblem(response, 503, 'database_unavailable')
+          assert.ok(Number(response.headers['retry-after']) > 0, response.headers['retry-after'])
         }
-        await way.restore()
-        await eventually(async () => assert.equal((await program.get('/account')).status, 200))
+        await proxy.restore()
+        await eventually(async () => assert.equal((await apiClient.get('/account')).status, 200))
         for (const write of writes) {
-          const reply = await write()
-          assert.equal(reply.status, 201, reply.text)
-          assert.deepEqual((await write()).json(), reply.json())
+          const response = await write()
+          assert.equal(response.status, 201, response.text)
+          assert.deepEqual((await write()).json(), response.json())
         }
         added += writes.length
-        const { items } = (await program.get('/lists/first/items')).json() as { items: unknown[] }
+        const { items } = (await apiClient.get('/lists/first/items')).json() as { items: unknown[] }
         assert.equal(items.length, added)
       }
     })
@@ -227,13 +233,13 @@ forEachEngine(
 )
 
 /** Lets every write on a list wait, as another transaction that holds them does; reads go on. */
-async function holdLists(t: Scope, engine: Engine, url: string): Promise<{ release(): Promise<unknown> }> {
-  const hold = 'select id from lists for update'
+async function lockAllLists(t: Scope, engine: Engine, url: string): Promise<{ release(): Promise<unknown> }> {
+  const lockSql = 'select id from lists for update'
   if (engine === 'mariadb') {
     const connection = await mysql.createConnection(url)
     defer(t, () => connection.destroy())
     await connection.beginTransaction()
-    await connection.query(hold)
+    await connection.query(lockSql)
     return { release: () => connection.rollback() }
   }
   const client = new pg.Client(url)
@@ -241,6 +247,6 @@ async function holdLists(t: Scope, engine: Engine, url: string): Promise<{ relea
   await client.connect()
   defer(t, () => client.end())
   await client.query('begin')
-  await client.query(hold)
+  await client.query(lockSql)
   return { release: () => client.query('rollback') }
 }

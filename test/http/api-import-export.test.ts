@@ -1,20 +1,20 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { translator } from '../../src/i18n/index.ts'
-import { type ApiList, apiSite, assertProblem, forEachEngine, namesOf } from '../helper.ts'
+import { getTranslatorForLanguage } from '../../src/i18n/index.ts'
+import { type ApiList, assertProblem, forEachEngine, sharedApiSite, toNames } from '../helper.ts'
 
-interface Imported {
+interface ImportResult {
   lists: ApiList[]
   unread: { line: number | null; text: string; detail: string }[]
 }
 
 forEachEngine('the API of files', engine => {
-  const { member, items, allSeen } = apiSite(engine, 'files')
-  const text = { headers: { 'content-type': 'text/plain' } }
+  const { createUser, getItems, testResponseCoverage } = sharedApiSite(engine, 'files')
+  const plainText = { headers: { 'content-type': 'text/plain' } }
 
   test('makes lists of a file once, and answers the same again', async t => {
-    const { program } = await member(t)
-    const preview = await program.post('/import?preview=true', undefined, { ...text, raw: 'leite\n2 kg arroz' })
+    const { apiClient } = await createUser(t)
+    const preview = await apiClient.post('/import?preview=true', undefined, { ...plainText, raw: 'leite\n2 kg arroz' })
     assert.equal(preview.status, 200)
     assert.deepEqual(
       (preview.json() as { lists: { items: object[] }[] }).lists[0]?.items.map(item => Object.values(item).slice(0, 3)),
@@ -23,54 +23,61 @@ forEachEngine('the API of files', engine => {
         ['arroz', 2, 'kg']
       ]
     )
-    const key = { headers: { ...text.headers, 'idempotency-key': 'import-1' }, raw: 'leite\n2 kg arroz' }
-    const made = await program.post('/import?name=Casa', undefined, key)
-    assert.equal(made.status, 201)
-    const [list] = (made.json() as Imported).lists
+    const options = { headers: { ...plainText.headers, 'idempotency-key': 'import-1' }, raw: 'leite\n2 kg arroz' }
+    const created = await apiClient.post('/import?name=Casa', undefined, options)
+    assert.equal(created.status, 201)
+    const [list] = (created.json() as ImportResult).lists
     assert.deepEqual([list?.name, list?.open], ['Casa', 2])
-    assert.deepEqual(namesOf(await items(program, list?.id)).sort(), ['arroz', 'leite'])
-    const again = await program.post('/import?name=Casa', undefined, key)
-    assert.equal(again.headers['idempotency-replayed'], 'true')
-    assert.deepEqual(again.json(), made.json())
-    assertProblem(await program.post('/import?name=Outra', undefined, key), 422, 'key_reused')
+    assert.deepEqual(toNames(await getItems(apiClient, list?.id)).sort(), ['arroz', 'leite'])
+    const replay = await apiClient.post('/import?name=Casa', undefined, options)
+    assert.equal(replay.headers['idempotency-replayed'], 'true')
+    assert.deepEqual(replay.json(), created.json())
+    assertProblem(await apiClient.post('/import?name=Outra', undefined, options), 422, 'key_reused')
   })
 
   test('explains a line in the language of its problems: English, unless another is asked for', async t => {
-    const { program } = await member(t)
-    for (const [asked, language] of [
+    const { apiClient } = await createUser(t)
+    for (const [acceptLanguage, language] of [
       ['*', 'en'],
       ['es', 'es']
     ] as const) {
-      const file = { headers: { ...text.headers, 'accept-language': asked }, raw: 'Artigo;Quantidade\nsal;1\n;2' }
-      const { unread } = (await program.post('/import?preview=true', undefined, file)).json() as Imported
-      assert.equal(unread[0]?.detail, translator(language)('file.noName'))
+      const file = {
+        headers: { ...plainText.headers, 'accept-language': acceptLanguage },
+        raw: 'Artigo;Quantidade\nsal;1\n;2'
+      }
+      const { unread } = (await apiClient.post('/import?preview=true', undefined, file)).json() as ImportResult
+      assert.equal(unread[0]?.detail, getTranslatorForLanguage(language)('file.noName'))
     }
   })
 
   test('writes one list, or all, as each kind of file', async t => {
-    const { program } = await member(t)
-    await program.post('/lists/first/items', { name: 'Laranjas' })
+    const { apiClient } = await createUser(t)
+    await apiClient.post('/lists/first/items', { name: 'Laranjas' })
     for (const format of ['csv', 'json', 'md']) {
       for (const path of ['/lists/first/export', '/export']) {
-        const file = await program.get(`${path}?format=${format}`)
+        const file = await apiClient.get(`${path}?format=${format}`)
         assert.equal(file.status, 200)
         assert.match(file.text, /Laranjas/)
       }
     }
-    assertProblem(await program.get('/lists/99999/export'), 404, 'not_found')
-    assertProblem(await program.get('/export?format=exe'), 400, 'invalid')
+    assertProblem(await apiClient.get('/lists/99999/export'), 404, 'not_found')
+    assertProblem(await apiClient.get('/export?format=exe'), 400, 'invalid')
   })
 
   test('says why nothing was made', async t => {
-    const { program } = await member(t)
-    assertProblem(await program.post('/import', undefined, { ...text, raw: ' ' }), 400, 'invalid')
-    assertProblem(await program.post('/import', undefined, { ...text, raw: 'x'.repeat(5_300_000) }), 413, 'too_large')
+    const { apiClient } = await createUser(t)
+    assertProblem(await apiClient.post('/import', undefined, { ...plainText, raw: ' ' }), 400, 'invalid')
     assertProblem(
-      await program.post('/import', undefined, { headers: { 'content-type': 'image/png' }, raw: 'x' }),
+      await apiClient.post('/import', undefined, { ...plainText, raw: 'x'.repeat(5_300_000) }),
+      413,
+      'too_large'
+    )
+    assertProblem(
+      await apiClient.post('/import', undefined, { headers: { 'content-type': 'image/png' }, raw: 'x' }),
       415,
       'unsupported_media_type'
     )
   })
 
-  allSeen()
+  testResponseCoverage()
 })

@@ -4,130 +4,135 @@ import { describe, test } from 'node:test'
 import sharp from 'sharp'
 import {
   type ApiChanges,
+  ApiClient,
   type ApiItem,
   type ApiPicture,
-  addedIn,
-  anyVersion,
-  apiSite,
   assertProblem,
-  folderOfFiles,
-  hashOf,
-  itemIn,
-  listIn,
-  ofPhone,
-  Program,
-  pathOf,
-  photo,
+  createApiToken,
+  createFilesDir,
+  createPhoto,
+  hashPicture,
+  IF_MATCH_ANY,
+  PHONE_PHOTO_SIZE,
+  parseAddedPicture,
+  parseItemResponse,
+  parseListResponse,
   type Scope,
-  sendPicture,
-  tokenFor
+  sharedApiSite,
+  stripApiPrefix,
+  uploadPictureViaApi
 } from '../helper.ts'
 
 describe('the API of pictures', () => {
-  const folder = folderOfFiles()
-  const { site, member, countOf, changesSince, allSeen } = apiSite('sqlite', 'pictures', {
+  const folder = createFilesDir()
+  const { site, createUser, countRows, changesSince, testResponseCoverage } = sharedApiSite('sqlite', 'pictures', {
     FILES_DIR: folder,
     FILES_MS: '60000'
   })
 
-  const withItem = async (t: Scope, owner?: Awaited<ReturnType<typeof member>>) => {
-    const made = owner ?? (await member(t))
-    const item = itemIn(await made.program.post('/lists/first/items', { name: 'Iogurte', id: randomUUID() }))
+  const createUserWithItem = async (t: Scope, owner?: Awaited<ReturnType<typeof createUser>>) => {
+    const user = owner ?? (await createUser(t))
+    const item = parseItemResponse(
+      await user.apiClient.post('/lists/first/items', { name: 'Iogurte', id: randomUUID() })
+    )
     const path = `/lists/first/items/${item.id}`
-    return { ...made, item, path, pictures: `${path}/pictures` }
+    return { ...user, item, path, pictures: `${path}/pictures` }
   }
-  const idsOf = async (program: Program, path: string) => {
-    const { pictures } = itemIn(await program.get(path))
-    const reply = await program.get(`${path}/pictures`)
-    assert.deepEqual((reply.json() as { pictures: ApiPicture[] }).pictures, pictures)
+  const getPictureIds = async (apiClient: ApiClient, path: string) => {
+    const { pictures } = parseItemResponse(await apiClient.get(path))
+    const response = await apiClient.get(`${path}/pictures`)
+    assert.deepEqual((response.json() as { pictures: ApiPicture[] }).pictures, pictures)
     return pictures.map(({ id }) => id)
   }
 
   test('is sent in the parts that are asked for, whole and small, as pages send it', async t => {
-    const { program, pictures } = await withItem(t)
-    const { url, thumbnailUrl } = addedIn(await sendPicture(program, pictures, await photo(ofPhone)))
-    for (const path of [url, thumbnailUrl].map(pathOf)) {
-      const whole = await program.get(path)
-      assert.equal(whole.headers['accept-ranges'], 'bytes')
-      const [tag, size] = [whole.headers.etag as string, whole.body.length]
-      const ask = (range: string, more: object = {}) => program.get(path, { headers: { range, ...more } })
+    const { apiClient, pictures } = await createUserWithItem(t)
+    const { url, thumbnailUrl } = parseAddedPicture(
+      await uploadPictureViaApi(apiClient, pictures, await createPhoto(PHONE_PHOTO_SIZE))
+    )
+    for (const path of [url, thumbnailUrl].map(stripApiPrefix)) {
+      const full = await apiClient.get(path)
+      assert.equal(full.headers['accept-ranges'], 'bytes')
+      const [tag, size] = [full.headers.etag as string, full.body.length]
+      const getRange = (range: string, extraHeaders: object = {}) =>
+        apiClient.get(path, { headers: { range, ...extraHeaders } })
       for (const [range, from, to] of [
         ['bytes=0-99', 0, 99],
         ['bytes=100-', 100, size - 1],
         ['bytes=-7', size - 7, size - 1],
         [`bytes=5-${size * 2}`, 5, size - 1]
       ] as const) {
-        const part = await ask(range, { 'if-range': tag })
+        const part = await getRange(range, { 'if-range': tag })
         assert.deepEqual(
           [part.status, part.headers['content-range'], part.headers.etag, part.headers['content-type']],
           [206, `bytes ${from}-${to}/${size}`, tag, 'image/jpeg'],
           range
         )
-        assert.ok(part.body.equals(whole.body.subarray(from, to + 1)))
+        assert.ok(part.body.equals(full.body.subarray(from, to + 1)))
       }
-      const tooFar = await ask(`bytes=${size}-`)
-      assertProblem(tooFar, 416, 'range_not_satisfiable')
-      assert.equal(tooFar.headers['content-range'], `bytes */${size}`)
-      for (const [range, more] of [
+      const outOfRange = await getRange(`bytes=${size}-`)
+      assertProblem(outOfRange, 416, 'range_not_satisfiable')
+      assert.equal(outOfRange.headers['content-range'], `bytes */${size}`)
+      for (const [range, extraHeaders] of [
         ['bytes=0-9', { 'if-range': '"other"' }],
         ['bytes=0-1,3-4', {}],
         ['bytes=9-2', {}],
         ['lines=0-1', {}]
       ] as const) {
-        const all = await ask(range, more)
-        assert.deepEqual([all.status, all.body.length], [200, size], range)
+        const unranged = await getRange(range, extraHeaders)
+        assert.deepEqual([unranged.status, unranged.body.length], [200, size], range)
       }
-      assert.equal((await ask('bytes=0-9', { 'if-none-match': tag })).status, 304)
+      assert.equal((await getRange('bytes=0-9', { 'if-none-match': tag })).status, 304)
     }
   })
 
   test('one is added as bytes, told by its item, and read whole and small', async t => {
-    const { program, path, pictures, item } = await withItem(t)
+    const { apiClient, path, pictures, item } = await createUserWithItem(t)
     assert.deepEqual(item.pictures, [])
-    const sent = await photo(ofPhone)
-    const reply = await sendPicture(program, pictures, sent)
-    assert.equal(reply.status, 201, reply.text)
-    const added = addedIn(reply)
-    assert.equal(reply.headers.location, added.url)
-    const now = await program.get(path)
-    assert.equal(reply.headers.etag, now.headers.etag)
-    assert.equal(added.version, itemIn(now).version)
+    const image = await createPhoto(PHONE_PHOTO_SIZE)
+    const response = await uploadPictureViaApi(apiClient, pictures, image)
+    assert.equal(response.status, 201, response.text)
+    const added = parseAddedPicture(response)
+    assert.equal(response.headers.location, added.url)
+    const itemResponse = await apiClient.get(path)
+    assert.equal(response.headers.etag, itemResponse.headers.etag)
+    assert.equal(added.version, parseItemResponse(itemResponse).version)
     const { id, type, url, thumbnailUrl } = added
-    assert.deepEqual(itemIn(now).pictures, [{ id, type, url, thumbnailUrl }])
-    const list = await program.get('/lists/first/items')
+    assert.deepEqual(parseItemResponse(itemResponse).pictures, [{ id, type, url, thumbnailUrl }])
+    const list = await apiClient.get('/lists/first/items')
     assert.deepEqual(
-      (list.json() as { items: ApiItem[] }).items[0]?.pictures.map(one => one.id),
+      (list.json() as { items: ApiItem[] }).items[0]?.pictures.map(picture => picture.id),
       [id]
     )
 
-    const whole = await program.get(pathOf(url))
-    assert.equal(hashOf(whole.body), id)
-    const { format, width, height, exif } = await sharp(whole.body).metadata()
+    const full = await apiClient.get(stripApiPrefix(url))
+    assert.equal(hashPicture(full.body), id)
+    const { format, width, height, exif } = await sharp(full.body).metadata()
     assert.deepEqual([format, width, height, exif], ['jpeg', 1200, 1600, undefined])
-    assert.equal(whole.headers['content-type'], 'image/jpeg')
-    assert.equal(whole.headers['x-content-type-options'], 'nosniff')
-    assert.match(whole.headers['cache-control'] ?? '', /private/)
-    const small = await program.get(pathOf(thumbnailUrl))
-    const measured = await sharp(small.body).metadata()
-    assert.deepEqual([measured.width, measured.height], [240, 240])
-    for (const one of [
-      { path: pathOf(url), etag: whole.headers.etag },
-      { path: pathOf(thumbnailUrl), etag: small.headers.etag },
-      { path: pictures, etag: now.headers.etag }
+    assert.equal(full.headers['content-type'], 'image/jpeg')
+    assert.equal(full.headers['x-content-type-options'], 'nosniff')
+    assert.match(full.headers['cache-control'] ?? '', /private/)
+    const small = await apiClient.get(stripApiPrefix(thumbnailUrl))
+    const metadata = await sharp(small.body).metadata()
+    assert.deepEqual([metadata.width, metadata.height], [240, 240])
+    for (const resource of [
+      { path: stripApiPrefix(url), etag: full.headers.etag },
+      { path: stripApiPrefix(thumbnailUrl), etag: small.headers.etag },
+      { path: pictures, etag: itemResponse.headers.etag }
     ]) {
-      const known = await program.get(one.path, { headers: { 'if-none-match': one.etag } })
-      assert.deepEqual([known.status, known.bytes], [304, 0])
+      const conditional = await apiClient.get(resource.path, { headers: { 'if-none-match': resource.etag } })
+      assert.deepEqual([conditional.status, conditional.bytes], [304, 0])
     }
-    assert.equal((await program.call('HEAD', pathOf(url))).status, 200)
+    assert.equal((await apiClient.call('HEAD', stripApiPrefix(url))).status, 200)
   })
 
   test('PNG, WebP, and whatever is said of it or nothing: what it is is in it', async t => {
-    const { program, path, pictures } = await withItem(t)
-    const jpeg = await photo({ width: 60, height: 40 })
-    const png = await sharp(await photo({ width: 60, height: 40 }))
+    const { apiClient, path, pictures } = await createUserWithItem(t)
+    const jpeg = await createPhoto({ width: 60, height: 40 })
+    const png = await sharp(await createPhoto({ width: 60, height: 40 }))
       .png()
       .toBuffer()
-    const webp = await sharp(await photo({ width: 60, height: 40 }))
+    const webp = await sharp(await createPhoto({ width: 60, height: 40 }))
       .webp()
       .toBuffer()
     const ids: string[] = []
@@ -136,178 +141,191 @@ describe('the API of pictures', () => {
       ['image/heic', webp],
       ['IMAGE/PNG; charset=binary', jpeg]
     ] as const) {
-      const reply = await sendPicture(program, pictures, bytes, { headers: { 'content-type': type } })
-      assert.equal(reply.status, 201, `${type}: ${reply.text}`)
-      ids.push(addedIn(reply).id)
+      const response = await uploadPictureViaApi(apiClient, pictures, bytes, { headers: { 'content-type': type } })
+      assert.equal(response.status, 201, `${type}: ${response.text}`)
+      ids.push(parseAddedPicture(response).id)
     }
-    assert.deepEqual(await idsOf(program, path), ids)
+    assert.deepEqual(await getPictureIds(apiClient, path), ids)
   })
 
   test('they are changes: told in the history and since a version, taken back, moved, copied and merged', async t => {
-    const { program, path, pictures, item } = await withItem(t)
-    const first = addedIn(await sendPicture(program, pictures, await photo()))
-    const second = addedIn(await sendPicture(program, pictures, await photo()))
-    const { items } = await changesSince(program, first.version)
+    const { apiClient, path, pictures, item } = await createUserWithItem(t)
+    const first = parseAddedPicture(await uploadPictureViaApi(apiClient, pictures, await createPhoto()))
+    const second = parseAddedPicture(await uploadPictureViaApi(apiClient, pictures, await createPhoto()))
+    const { items } = await changesSince(apiClient, first.version)
     assert.deepEqual(
       (items[0] as ApiChanges['items'][0]).pictures.map(({ id }) => id),
       [first.id, second.id]
     )
-    const told = (await program.get('/lists/first/history')).json() as {
+    const history = (await apiClient.get('/lists/first/history')).json() as {
       changes: { kind: string; items: { before: object; after: object }[] }[]
     }
     assert.deepEqual(
-      [told.changes[0]?.kind, told.changes[0]?.items[0]?.before, told.changes[0]?.items[0]?.after],
+      [history.changes[0]?.kind, history.changes[0]?.items[0]?.before, history.changes[0]?.items[0]?.after],
       ['picture', { pictures: [first.id] }, { pictures: [first.id, second.id] }]
     )
-    const removed = await program.delete(pathOf(first.url))
+    const removed = await apiClient.delete(stripApiPrefix(first.url))
     assert.equal(removed.status, 200, removed.text)
-    assert.deepEqual(await idsOf(program, path), [second.id])
-    assert.equal(removed.headers.etag, (await program.get(path)).headers.etag)
+    assert.deepEqual(await getPictureIds(apiClient, path), [second.id])
+    assert.equal(removed.headers.etag, (await apiClient.get(path)).headers.etag)
     for (const { url, thumbnailUrl } of [first]) {
-      assertProblem(await program.get(pathOf(url)), 404, 'not_found')
-      assertProblem(await program.get(pathOf(thumbnailUrl)), 404, 'not_found')
+      assertProblem(await apiClient.get(stripApiPrefix(url)), 404, 'not_found')
+      assertProblem(await apiClient.get(stripApiPrefix(thumbnailUrl)), 404, 'not_found')
     }
     const { version } = removed.json() as { version: number }
-    assert.equal((await program.post(`/lists/first/changes/${version}/undo`)).status, 200)
-    assert.deepEqual(await idsOf(program, path), [first.id, second.id])
+    assert.equal((await apiClient.post(`/lists/first/changes/${version}/undo`)).status, 200)
+    assert.deepEqual(await getPictureIds(apiClient, path), [first.id, second.id])
 
-    const other = listIn(await program.post('/lists', { name: 'Outra' }))
+    const other = parseListResponse(await apiClient.post('/lists', { name: 'Outra' }))
     const base = `/lists/${other.id}/items`
     // On the other list there is more of it, with a picture of its own.
-    const there = itemIn(await program.post(base, { name: 'iogurte' }))
-    const own = addedIn(await sendPicture(program, `${base}/${there.id}/pictures`, await photo()))
-    const copied = await program.post('/lists/first/copy', { items: [item.id], to: other.id, merge: true })
+    const existing = parseItemResponse(await apiClient.post(base, { name: 'iogurte' }))
+    const ownPicture = parseAddedPicture(
+      await uploadPictureViaApi(apiClient, `${base}/${existing.id}/pictures`, await createPhoto())
+    )
+    const copied = await apiClient.post('/lists/first/copy', { items: [item.id], to: other.id, merge: true })
     const [merged] = (copied.json() as { items: ApiItem[] }).items
     assert.deepEqual(
       merged?.pictures.map(({ id }) => id),
-      [own.id, first.id, second.id]
+      [ownPicture.id, first.id, second.id]
     )
-    assert.ok(merged?.pictures.every(({ url }) => url.startsWith(`/api/v1${base}/${there.id}/`)))
-    for (const { url } of merged?.pictures ?? []) assert.equal((await program.get(pathOf(url))).status, 200)
-    await program.post('/lists/first/move', { items: [item.id], to: other.id })
-    assert.deepEqual(await idsOf(program, `${base}/${item.id}`), [first.id, second.id])
-    assertProblem(await program.get(pathOf(first.url)), 404, 'not_found')
+    assert.ok(merged?.pictures.every(({ url }) => url.startsWith(`/api/v1${base}/${existing.id}/`)))
+    for (const { url } of merged?.pictures ?? []) assert.equal((await apiClient.get(stripApiPrefix(url))).status, 200)
+    await apiClient.post('/lists/first/move', { items: [item.id], to: other.id })
+    assert.deepEqual(await getPictureIds(apiClient, `${base}/${item.id}`), [first.id, second.id])
+    assertProblem(await apiClient.get(stripApiPrefix(first.url)), 404, 'not_found')
   })
 
   test('the same request is done once and answers the same, whatever happened since', async t => {
-    const { program, path, pictures } = await withItem(t)
-    const sent = await photo()
-    const add = { headers: { 'idempotency-key': randomUUID() } }
-    const reply = await sendPicture(program, pictures, sent, add)
-    const picture = addedIn(reply)
-    const there = { headers: { 'idempotency-key': randomUUID() } }
-    const same = await sendPicture(program, pictures, sent, there)
-    assert.equal(same.status, 200, same.text)
-    assert.deepEqual([addedIn(same).id, same.headers.etag], [picture.id, reply.headers.etag])
-    assert.equal((await idsOf(program, path)).length, 1)
-    const remove = { headers: { 'idempotency-key': randomUUID() } }
-    const gone = await program.delete(pathOf(picture.url), remove)
-    const repeated = async (what: string) => {
-      const before = await countOf('changes')
-      for (const [first, again] of [
-        [reply, await sendPicture(program, pictures, sent, add)],
-        [same, await sendPicture(program, pictures, sent, there)],
-        [gone, await program.delete(pathOf(picture.url), remove)]
+    const { apiClient, path, pictures } = await createUserWithItem(t)
+    const image = await createPhoto()
+    const addKey = { headers: { 'idempotency-key': randomUUID() } }
+    const response = await uploadPictureViaApi(apiClient, pictures, image, addKey)
+    const picture = parseAddedPicture(response)
+    const duplicateKey = { headers: { 'idempotency-key': randomUUID() } }
+    const duplicate = await uploadPictureViaApi(apiClient, pictures, image, duplicateKey)
+    assert.equal(duplicate.status, 200, duplicate.text)
+    assert.deepEqual([parseAddedPicture(duplicate).id, duplicate.headers.etag], [picture.id, response.headers.etag])
+    assert.equal((await getPictureIds(apiClient, path)).length, 1)
+    const removeKey = { headers: { 'idempotency-key': randomUUID() } }
+    const removed = await apiClient.delete(stripApiPrefix(picture.url), removeKey)
+    const assertReplayed = async (label: string) => {
+      const before = await countRows('changes')
+      for (const [first, replay] of [
+        [response, await uploadPictureViaApi(apiClient, pictures, image, addKey)],
+        [duplicate, await uploadPictureViaApi(apiClient, pictures, image, duplicateKey)],
+        [removed, await apiClient.delete(stripApiPrefix(picture.url), removeKey)]
       ] as const) {
         assert.deepEqual(
-          [again.status, again.json(), again.headers.etag, again.headers['idempotency-replayed']],
+          [replay.status, replay.json(), replay.headers.etag, replay.headers['idempotency-replayed']],
           [first.status, first.json(), first.headers.etag, 'true'],
-          what
+          label
         )
       }
-      assertProblem(await sendPicture(program, pictures, await photo(), add), 422, 'key_reused')
-      assertProblem(await program.post('/lists/first/items', { name: 'Pão' }, add), 422, 'key_reused')
-      assert.equal(await countOf('changes'), before, what)
+      assertProblem(await uploadPictureViaApi(apiClient, pictures, await createPhoto(), addKey), 422, 'key_reused')
+      assertProblem(await apiClient.post('/lists/first/items', { name: 'Pão' }, addKey), 422, 'key_reused')
+      assert.equal(await countRows('changes'), before, label)
     }
-    await repeated('at once')
-    await sendPicture(program, pictures, await photo())
-    await repeated('with another one added')
-    await program.delete(path)
-    await repeated('without its item')
-    assertProblem(await sendPicture(program, pictures, sent), 404, 'not_found')
-    assertProblem(await program.delete(pathOf(picture.url)), 404, 'not_found')
+    await assertReplayed('at once')
+    await uploadPictureViaApi(apiClient, pictures, await createPhoto())
+    await assertReplayed('with another one added')
+    await apiClient.delete(path)
+    await assertReplayed('without its item')
+    assertProblem(await uploadPictureViaApi(apiClient, pictures, image), 404, 'not_found')
+    assertProblem(await apiClient.delete(stripApiPrefix(picture.url)), 404, 'not_found')
     for (const key of [undefined, '', 'two words']) {
       const headers = { 'idempotency-key': key }
       const code = key === undefined ? 'key_missing' : 'key_malformed'
-      assertProblem(await sendPicture(program, pictures, sent, { headers }), 400, code)
-      assertProblem(await program.delete(pathOf(picture.url), { headers }), 400, code)
+      assertProblem(await uploadPictureViaApi(apiClient, pictures, image, { headers }), 400, code)
+      assertProblem(await apiClient.delete(stripApiPrefix(picture.url), { headers }), 400, code)
     }
   })
 
   test('If-Match holds a write back from what somebody else has changed', async t => {
-    const { program, path, pictures, item } = await withItem(t)
-    const seen = { headers: { 'if-match': `"${item.version}"` } }
-    await program.patch(path, { quantity: 2 }, anyVersion)
-    const sent = await photo()
-    const stale = await sendPicture(program, pictures, sent, seen)
+    const { apiClient, path, pictures, item } = await createUserWithItem(t)
+    const staleIfMatch = { headers: { 'if-match': `"${item.version}"` } }
+    await apiClient.patch(path, { quantity: 2 }, IF_MATCH_ANY)
+    const image = await createPhoto()
+    const stale = await uploadPictureViaApi(apiClient, pictures, image, staleIfMatch)
     const { current } = assertProblem(stale, 412, 'precondition_failed')
-    assert.deepEqual(current, (await program.get(path)).json())
-    const added = addedIn(await sendPicture(program, pictures, sent, { headers: { 'if-match': stale.headers.etag } }))
-    assertProblem(await program.delete(pathOf(added.url), seen), 412, 'precondition_failed')
+    assert.deepEqual(current, (await apiClient.get(path)).json())
+    const added = parseAddedPicture(
+      await uploadPictureViaApi(apiClient, pictures, image, { headers: { 'if-match': stale.headers.etag } })
+    )
+    assertProblem(await apiClient.delete(stripApiPrefix(added.url), staleIfMatch), 412, 'precondition_failed')
     assertProblem(
-      await program.delete(pathOf(added.url), { headers: { 'if-match': '"x"' } }),
+      await apiClient.delete(stripApiPrefix(added.url), { headers: { 'if-match': '"x"' } }),
       412,
       'precondition_failed'
     )
-    assert.equal((await program.delete(pathOf(added.url), anyVersion)).status, 200)
+    assert.equal((await apiClient.delete(stripApiPrefix(added.url), IF_MATCH_ANY)).status, 200)
   })
 
   test('another’s item and pictures are not there, in any route, nor is what is not the item’s', async t => {
-    const owner = await withItem(t)
-    const added = addedIn(await sendPicture(owner.program, owner.pictures, await photo()))
-    const stranger = await withItem(t)
-    const own = addedIn(await sendPicture(stranger.program, stranger.pictures, await photo()))
-    const second = await withItem(t, stranger)
-    const before = await countOf('changes')
-    const told = ({ requestId: _, ...others }: Record<string, unknown>) => others
-    const none = told((await stranger.program.get('/lists/first/items/404')).json() as never)
-    const sent = await photo()
+    const owner = await createUserWithItem(t)
+    const added = parseAddedPicture(await uploadPictureViaApi(owner.apiClient, owner.pictures, await createPhoto()))
+    const otherUser = await createUserWithItem(t)
+    const ownPicture = parseAddedPicture(
+      await uploadPictureViaApi(otherUser.apiClient, otherUser.pictures, await createPhoto())
+    )
+    const second = await createUserWithItem(t, otherUser)
+    const before = await countRows('changes')
+    const withoutRequestId = ({ requestId: _, ...rest }: Record<string, unknown>) => rest
+    const notFoundBody = withoutRequestId((await otherUser.apiClient.get('/lists/first/items/404')).json() as never)
+    const image = await createPhoto()
     for (const [method, path, raw] of [
       ['GET', owner.pictures],
-      ['POST', owner.pictures, sent],
-      ['GET', pathOf(added.url)],
-      ['GET', pathOf(added.thumbnailUrl)],
-      ['DELETE', pathOf(added.url)],
+      ['POST', owner.pictures, image],
+      ['GET', stripApiPrefix(added.url)],
+      ['GET', stripApiPrefix(added.thumbnailUrl)],
+      ['DELETE', stripApiPrefix(added.url)],
       // A picture of somebody else on an item of one's own, of another item, and none.
-      ['GET', `${stranger.pictures}/${added.id}`],
-      ['DELETE', `${stranger.pictures}/${added.id}`],
-      ['GET', `${second.pictures}/${own.id}`],
-      ['GET', `${second.pictures}/${own.id}/thumbnail`],
-      ['DELETE', `${second.pictures}/${own.id}`],
-      ['GET', `${stranger.pictures}/${'0'.repeat(64)}`],
-      ['GET', `${stranger.pictures}/..%2f..%2fetc%2fpasswd`],
+      ['GET', `${otherUser.pictures}/${added.id}`],
+      ['DELETE', `${otherUser.pictures}/${added.id}`],
+      ['GET', `${second.pictures}/${ownPicture.id}`],
+      ['GET', `${second.pictures}/${ownPicture.id}/thumbnail`],
+      ['DELETE', `${second.pictures}/${ownPicture.id}`],
+      ['GET', `${otherUser.pictures}/${'0'.repeat(64)}`],
+      ['GET', `${otherUser.pictures}/..%2f..%2fetc%2fpasswd`],
       ['GET', '/lists/404/items/1/pictures'],
-      ['POST', '/lists/404/items/1/pictures', sent],
-      ['POST', '/lists/first/items/404/pictures', sent]
+      ['POST', '/lists/404/items/1/pictures', image],
+      ['POST', '/lists/first/items/404/pictures', image]
     ] as const) {
-      const reply = raw ? await sendPicture(stranger.program, path, raw) : await stranger.program.call(method, path)
-      assertProblem(reply, 404, 'not_found')
-      assert.deepEqual(told(reply.json() as never), none, `${method} ${path}`)
+      const response = raw
+        ? await uploadPictureViaApi(otherUser.apiClient, path, raw)
+        : await otherUser.apiClient.call(method, path)
+      assertProblem(response, 404, 'not_found')
+      assert.deepEqual(withoutRequestId(response.json() as never), notFoundBody, `${method} ${path}`)
     }
-    assert.equal(await countOf('changes'), before)
-    assert.equal((await owner.program.get(pathOf(added.url))).status, 200)
+    assert.equal(await countRows('changes'), before)
+    assert.equal((await owner.apiClient.get(stripApiPrefix(added.url))).status, 200)
 
-    const reader = new Program(site.server, await tokenFor(site, owner.client.account.email, 'read'))
-    assert.equal((await reader.get(pathOf(added.url))).status, 200)
-    assertProblem(await sendPicture(reader, owner.pictures, sent), 403, 'wrong_scope')
-    assertProblem(await reader.delete(pathOf(added.url)), 403, 'wrong_scope')
-    const nobody = new Program(site.server, undefined)
-    for (const path of [pathOf(added.url), owner.pictures]) {
-      assertProblem(await nobody.get(path), 401, 'token_missing')
+    const reader = new ApiClient(site.server, await createApiToken(site, owner.client.account.email, 'read'))
+    assert.equal((await reader.get(stripApiPrefix(added.url))).status, 200)
+    assertProblem(await uploadPictureViaApi(reader, owner.pictures, image), 403, 'wrong_scope')
+    assertProblem(await reader.delete(stripApiPrefix(added.url)), 403, 'wrong_scope')
+    const anonymous = new ApiClient(site.server, undefined)
+    for (const path of [stripApiPrefix(added.url), owner.pictures]) {
+      assertProblem(await anonymous.get(path), 401, 'token_missing')
     }
-    assertProblem(await sendPicture(nobody, owner.pictures, sent), 401, 'token_missing')
+    assertProblem(await uploadPictureViaApi(anonymous, owner.pictures, image), 401, 'token_missing')
   })
 
   test('an item has three, an account five hundred, and each is told so', async t => {
-    const owner = await withItem(t)
-    const { program, path, pictures, client } = owner
-    for (let n = 0; n < 3; n++) await sendPicture(program, pictures, await photo({ width: 60, height: 40 }))
-    const fourth = assertProblem(await sendPicture(program, pictures, await photo()), 409, 'item_pictures_full')
+    const owner = await createUserWithItem(t)
+    const { apiClient, path, pictures, client } = owner
+    for (let n = 0; n < 3; n++)
+      await uploadPictureViaApi(apiClient, pictures, await createPhoto({ width: 60, height: 40 }))
+    const fourth = assertProblem(
+      await uploadPictureViaApi(apiClient, pictures, await createPhoto()),
+      409,
+      'item_pictures_full'
+    )
     assert.deepEqual(
-      fourth.errors?.map(({ field, in: place }) => [field, place]),
+      fourth.errors?.map(({ field, in: location }) => [field, location]),
       [['body', 'body']]
     )
-    assert.equal((await idsOf(program, path)).length, 3)
+    assert.equal((await getPictureIds(apiClient, path)).length, 3)
     const [row] = await site.database.query(
       `select id_cliente as id from clientes where email = '${client.account.email}'`
     )
@@ -318,11 +336,15 @@ describe('the API of pictures', () => {
     await site.database.query(
       `insert into pictures (account_id, hash, small_hash, bytes, width, height, added_at) values ${rows.join()}`
     )
-    const other = await withItem(t, owner)
-    const full = assertProblem(await sendPicture(program, other.pictures, await photo()), 409, 'account_pictures_full')
-    assert.equal(full.errors?.length, 1)
-    assert.deepEqual(await idsOf(program, other.path), [])
+    const other = await createUserWithItem(t, owner)
+    const quotaProblem = assertProblem(
+      await uploadPictureViaApi(apiClient, other.pictures, await createPhoto()),
+      409,
+      'account_pictures_full'
+    )
+    assert.equal(quotaProblem.errors?.length, 1)
+    assert.deepEqual(await getPictureIds(apiClient, other.path), [])
   })
 
-  allSeen()
+  testResponseCoverage()
 })

@@ -2,14 +2,14 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { test } from 'node:test'
 import {
-  anyVersion,
-  apiSite,
+  ApiClient,
   assertProblem,
   forEachEngine,
-  manyRows,
-  Program,
-  type Reply,
-  startServer
+  IF_MATCH_ANY,
+  needsManyRows,
+  sharedApiSite,
+  startServer,
+  type TestResponse
 } from '../helper.ts'
 
 interface ShopOrder {
@@ -23,50 +23,54 @@ interface ItemOrder {
   items: string[]
 }
 
-const jsonIn = <T>(reply: Reply): T => {
-  assert.equal(reply.status, 200, reply.text)
-  return reply.json() as T
+const parseOkJson = <T>(response: TestResponse): T => {
+  assert.equal(response.status, 200, response.text)
+  return response.json() as T
 }
-const keyed = (key: string, match = '*') => ({ headers: { 'idempotency-key': key, 'if-match': match } })
-const put = (program: Program, path: string, body: unknown, call: object = anyVersion) => program.put(path, body, call)
-const inShop = (shop: string) => `/shops/items?shop=${encodeURIComponent(shop)}`
+const withKey = (key: string, ifMatch = '*') => ({ headers: { 'idempotency-key': key, 'if-match': ifMatch } })
+const put = (apiClient: ApiClient, path: string, body: unknown, options: object = IF_MATCH_ANY) =>
+  apiClient.put(path, body, options)
+const itemOrderPath = (shop: string) => `/shops/items?shop=${encodeURIComponent(shop)}`
 
 forEachEngine('the order of shops by the API', engine => {
-  const { site, member, countOf, allSeen } = apiSite(engine, 'shops')
+  const { site, createUser, countRows, testResponseCoverage } = sharedApiSite(engine, 'shops')
 
-  const shopsOf = async (program: Program) => jsonIn<ShopOrder>(await program.get('/shops')).shops
-  const itemsIn = async (program: Program, shop: string) => jsonIn<ItemOrder>(await program.get(inShop(shop))).items
-  const walk = async (program: Program) => {
-    const { shops } = jsonIn<{ shops: { name: string; items: string[] }[] }>(await program.get('/lists/first/shops'))
-    const { items } = jsonIn<{ items: { id: string; name: string }[] }>(await program.get('/lists/first/items'))
+  const getShopOrder = async (apiClient: ApiClient) => parseOkJson<ShopOrder>(await apiClient.get('/shops')).shops
+  const getItemOrder = async (apiClient: ApiClient, shop: string) =>
+    parseOkJson<ItemOrder>(await apiClient.get(itemOrderPath(shop))).items
+  const getItemsByShop = async (apiClient: ApiClient) => {
+    const { shops } = parseOkJson<{ shops: { name: string; items: string[] }[] }>(
+      await apiClient.get('/lists/first/shops')
+    )
+    const { items } = parseOkJson<{ items: { id: string; name: string }[] }>(await apiClient.get('/lists/first/items'))
     return shops.map(shop => [shop.name, ...shop.items.map(id => items.find(item => item.id === id)?.name)])
   }
-  const addTo = (program: Program, shop: string, ...names: string[]) =>
-    program.post('/lists/first/add', { items: names.map(name => ({ name, shop })) })
+  const addToShop = (apiClient: ApiClient, shop: string, ...names: string[]) =>
+    apiClient.post('/lists/first/add', { items: names.map(name => ({ name, shop })) })
 
   test('is set whole, read again, and what lists and pages show', async t => {
-    const { client, program } = await member(t)
-    assert.deepEqual(jsonIn(await program.get('/shops')), { version: 0, shops: [], learns: true })
-    await addTo(program, 'Lidl', 'Leite', 'Alface', 'Ovos')
-    await addTo(program, 'Aldi', 'Sal')
-    await addTo(program, '', 'Vela')
-    assert.deepEqual(await shopsOf(program), ['', 'Aldi', 'Lidl'])
-    const reply = await put(program, '/shops', { shops: ['Padaria', 'LIDL', ''] })
-    assert.deepEqual(jsonIn(reply), { version: 1, order: ['Padaria', 'LIDL', ''] })
-    assert.equal(reply.headers.etag, '"1"')
+    const { client, apiClient } = await createUser(t)
+    assert.deepEqual(parseOkJson(await apiClient.get('/shops')), { version: 0, shops: [], learns: true })
+    await addToShop(apiClient, 'Lidl', 'Leite', 'Alface', 'Ovos')
+    await addToShop(apiClient, 'Aldi', 'Sal')
+    await addToShop(apiClient, '', 'Vela')
+    assert.deepEqual(await getShopOrder(apiClient), ['', 'Aldi', 'Lidl'])
+    const response = await put(apiClient, '/shops', { shops: ['Padaria', 'LIDL', ''] })
+    assert.deepEqual(parseOkJson(response), { version: 1, order: ['Padaria', 'LIDL', ''] })
+    assert.equal(response.headers.etag, '"1"')
     // Also the one where nothing is to buy yet; a shop keeps its first spelling.
-    assert.deepEqual(await shopsOf(program), ['Padaria', 'Lidl', '', 'Aldi'])
-    const inside = await put(program, inShop('lidl'), { items: ['ovos', 'Leite', 'Pão'] })
-    assert.deepEqual(jsonIn(inside), { version: 1, order: ['ovos', 'Leite', 'Pão'] })
-    assert.deepEqual(await itemsIn(program, 'LÍDL'), ['ovos', 'Leite', 'Pão', 'Alface'])
-    await addTo(program, 'Padaria', 'Broa')
-    const walked = [
+    assert.deepEqual(await getShopOrder(apiClient), ['Padaria', 'Lidl', '', 'Aldi'])
+    const itemOrderResponse = await put(apiClient, itemOrderPath('lidl'), { items: ['ovos', 'Leite', 'Pão'] })
+    assert.deepEqual(parseOkJson(itemOrderResponse), { version: 1, order: ['ovos', 'Leite', 'Pão'] })
+    assert.deepEqual(await getItemOrder(apiClient, 'LÍDL'), ['ovos', 'Leite', 'Pão', 'Alface'])
+    await addToShop(apiClient, 'Padaria', 'Broa')
+    const expected = [
       ['Padaria', 'Broa'],
       ['Lidl', 'Ovos', 'Leite', 'Alface'],
       ['', 'Vela'],
       ['Aldi', 'Sal']
     ]
-    assert.deepEqual(await walk(program), walked)
+    assert.deepEqual(await getItemsByShop(apiClient), expected)
     assert.deepEqual((await client.getJson('/lojas')).json(), {
       shops: ['Padaria', 'Lidl', '', 'Aldi'],
       learns: true
@@ -74,180 +78,185 @@ forEachEngine('the order of shops by the API', engine => {
     // What a page moves afterwards is one more version, and keeps the rest.
     await client.get('/lojas')
     await client.post('/lojas/mover', { shop: '', name: 'Aldi', before: 'Padaria' })
-    assert.deepEqual(jsonIn(await program.get('/shops')), {
+    assert.deepEqual(parseOkJson(await apiClient.get('/shops')), {
       version: 2,
       shops: ['Aldi', 'Padaria', 'Lidl', ''],
       learns: true
     })
     // Nothing: by their names again.
-    await put(program, '/shops', { shops: [] })
-    await put(program, inShop('Lidl'), { items: [] })
+    await put(apiClient, '/shops', { shops: [] })
+    await put(apiClient, itemOrderPath('Lidl'), { items: [] })
     assert.deepEqual(
-      (await walk(program)).map(([name]) => name),
+      (await getItemsByShop(apiClient)).map(([name]) => name),
       ['', 'Aldi', 'Lidl', 'Padaria']
     )
-    assert.deepEqual(await itemsIn(program, 'Lidl'), ['Alface', 'Leite', 'Ovos'])
+    assert.deepEqual(await getItemOrder(apiClient, 'Lidl'), ['Alface', 'Leite', 'Ovos'])
   })
 
   test('carries a key: the same request is done once and answers the same, also after another one', async t => {
-    const { client, program } = await member(t)
-    for (const [path, one, other] of [
+    const { client, apiClient } = await createUser(t)
+    for (const [path, originalBody, otherBody] of [
       ['/shops', { shops: ['Lidl', 'Aldi'] }, { shops: ['Aldi', 'Lidl'] }],
-      [inShop('Lidl'), { items: ['Leite', 'Pão'] }, { items: ['Pão', 'Leite'] }]
+      [itemOrderPath('Lidl'), { items: ['Leite', 'Pão'] }, { items: ['Pão', 'Leite'] }]
     ] as const) {
-      const key = keyed(randomUUID(), '"0"')
-      const first = await put(program, path, one, key)
+      const key = withKey(randomUUID(), '"0"')
+      const first = await put(apiClient, path, originalBody, key)
       assert.equal(first.status, 200, first.text)
       assert.equal(first.headers['idempotency-replayed'], undefined)
-      const repeat = async () => {
-        const again = await put(program, path, one, key)
+      const assertReplayed = async () => {
+        const replay = await put(apiClient, path, originalBody, key)
         assert.deepEqual(
-          [again.status, again.json(), again.headers.etag, again.headers['idempotency-replayed']],
+          [replay.status, replay.json(), replay.headers.etag, replay.headers['idempotency-replayed']],
           [200, first.json(), first.headers.etag, 'true']
         )
       }
-      await repeat()
-      assert.equal((await put(program, path, other)).status, 200)
-      await repeat()
-      assert.deepEqual((jsonIn(await program.get(path)) as { version: number }).version, 2)
-      assertProblem(await put(program, path, other, key), 422, 'key_reused')
+      await assertReplayed()
+      assert.equal((await put(apiClient, path, otherBody)).status, 200)
+      await assertReplayed()
+      assert.deepEqual((parseOkJson(await apiClient.get(path)) as { version: number }).version, 2)
+      assertProblem(await put(apiClient, path, otherBody, key), 422, 'key_reused')
       // Nor is it another order's, or that of a change of a list.
-      assertProblem(await put(program, inShop('Aldi'), { items: [] }, key), 422, 'key_reused')
-      const used = keyed(randomUUID())
-      await program.post('/lists/first/items', { name: 'Sal' }, used)
-      assertProblem(await put(program, path, one, used), 422, 'key_reused')
+      assertProblem(await put(apiClient, itemOrderPath('Aldi'), { items: [] }, key), 422, 'key_reused')
+      const used = withKey(randomUUID())
+      await apiClient.post('/lists/first/items', { name: 'Sal' }, used)
+      assertProblem(await put(apiClient, path, originalBody, used), 422, 'key_reused')
     }
     // What a page writes in between does not make it forget.
     const key = randomUUID()
     const body = { shops: ['Talho', 'Lidl'] }
-    const set = await put(program, '/shops', body, keyed(key))
+    const original = await put(apiClient, '/shops', body, withKey(key))
     await client.get('/lojas')
     await client.post('/lojas/mover', { shop: '', name: 'Lidl', before: 'Talho' })
-    const again = await put(program, '/shops', body, keyed(key))
-    assert.deepEqual([again.json(), again.headers['idempotency-replayed']], [set.json(), 'true'])
+    const replay = await put(apiClient, '/shops', body, withKey(key))
+    assert.deepEqual([replay.json(), replay.headers['idempotency-replayed']], [original.json(), 'true'])
     assert.deepEqual(
-      (await shopsOf(program)).filter(name => name !== '').slice(0, 2),
+      (await getShopOrder(apiClient)).filter(name => name !== '').slice(0, 2),
       ['Lidl', 'Talho'],
       'what came later stays'
     )
   })
 
   test('is set only as it was seen, and where others set it at the same moment one of them is told', async t => {
-    const { program } = await member(t)
-    const secondServer = () => startServer(t, { ...site.database.env, API_LIMIT: '100000' })
-    const elsewhere = engine === 'sqlite' ? program : new Program(await secondServer(), program.token)
+    const { apiClient } = await createUser(t)
+    const startSecondServer = () => startServer(t, { ...site.database.env, API_LIMIT: '100000' })
+    const otherServerClient =
+      engine === 'sqlite' ? apiClient : new ApiClient(await startSecondServer(), apiClient.token)
     for (const [path, field, names] of [
       ['/shops', 'shops', ['Lidl', 'Aldi']],
-      [inShop('Lidl'), 'items', ['Leite', 'Pão']]
+      [itemOrderPath('Lidl'), 'items', ['Leite', 'Pão']]
     ] as const) {
       const headers = { 'if-match': undefined }
-      assertProblem(await put(program, path, { [field]: names }, { headers }), 428, 'precondition_required')
+      assertProblem(await put(apiClient, path, { [field]: names }, { headers }), 428, 'precondition_required')
       for (let round = 0; round < 5; round++) {
-        const seen = round === 0 ? '"0"' : ((await program.get(path)).headers.etag as string)
-        const replies = await Promise.all(
-          [program, elsewhere, program, elsewhere].map((one, n) =>
-            put(one, path, { [field]: [...names, `${round} ${n}`] }, { headers: { 'if-match': seen } })
+        const etag = round === 0 ? '"0"' : ((await apiClient.get(path)).headers.etag as string)
+        const responses = await Promise.all(
+          [apiClient, otherServerClient, apiClient, otherServerClient].map((sender, n) =>
+            put(sender, path, { [field]: [...names, `${round} ${n}`] }, { headers: { 'if-match': etag } })
           )
         )
-        const done = replies.filter(({ status }) => status === 200)
-        assert.equal(done.length, 1, replies.map(({ text }) => text).join())
-        const now = await program.get(path)
-        for (const reply of replies) {
-          if (reply.status === 200) continue
-          const { current } = assertProblem(reply, 412, 'precondition_failed')
-          assert.deepEqual([current, reply.headers.etag], [now.json(), now.headers.etag])
+        const succeeded = responses.filter(({ status }) => status === 200)
+        assert.equal(succeeded.length, 1, responses.map(({ text }) => text).join())
+        const latest = await apiClient.get(path)
+        for (const response of responses) {
+          if (response.status === 200) continue
+          const { current } = assertProblem(response, 412, 'precondition_failed')
+          assert.deepEqual([current, response.headers.etag], [latest.json(), latest.headers.etag])
         }
-        assert.equal(now.headers.etag, done[0]?.headers.etag)
+        assert.equal(latest.headers.etag, succeeded[0]?.headers.etag)
       }
       assertProblem(
-        await put(program, path, { [field]: names }, { headers: { 'if-match': 'x' } }),
+        await put(apiClient, path, { [field]: names }, { headers: { 'if-match': 'x' } }),
         412,
         'precondition_failed'
       )
     }
   })
 
-  test('is answered with no more names than can be sent back, and no others', manyRows, async t => {
-    const sendBack = async (program: Program, path: string, field: 'shops' | 'items', most: number) => {
-      const order = jsonIn<Record<string, string[]> & { version: number }>(await program.get(path))
+  test('is answered with no more names than can be sent back, and no others', needsManyRows, async t => {
+    const assertRoundTrip = async (apiClient: ApiClient, path: string, field: 'shops' | 'items', maxNames: number) => {
+      const order = parseOkJson<Record<string, string[]> & { version: number }>(await apiClient.get(path))
       const names = order[field] ?? []
-      assert.ok(names.length > 0 && names.length <= most, `${names.length}`)
+      assert.ok(names.length > 0 && names.length <= maxNames, `${names.length}`)
       const body = JSON.stringify({ [field]: names })
       // As programs write it that escape all but ASCII.
-      const escaped = body.replace(/[^ -~]/g, one => `\\u${one.charCodeAt(0).toString(16).padStart(4, '0')}`)
-      const { headers } = anyVersion
+      const escaped = body.replace(/[^ -~]/g, char => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`)
+      const { headers } = IF_MATCH_ANY
       for (const raw of [body, escaped]) {
-        const reply = await program.put(path, undefined, {
+        const response = await apiClient.put(path, undefined, {
           raw: Buffer.from(raw),
           headers: { ...headers, 'content-type': 'application/json' }
         })
-        assert.deepEqual((jsonIn(reply) as { order: string[] }).order, names)
+        assert.deepEqual((parseOkJson(response) as { order: string[] }).order, names)
       }
-      assert.deepEqual(jsonIn<Record<string, string[]>>(await program.get(path))[field], names, 'and it is the order')
+      assert.deepEqual(
+        parseOkJson<Record<string, string[]>>(await apiClient.get(path))[field],
+        names,
+        'and it is the order'
+      )
       return names.length
     }
-    const add = async (program: Program, items: { name: string; shop: string }[]) => {
-      for (let at = 0; at < items.length; at += 25) {
-        const reply = await program.post('/lists/first/add', { items: items.slice(at, at + 25) })
-        assert.equal(reply.status, 200, reply.text)
+    const add = async (apiClient: ApiClient, items: { name: string; shop: string }[]) => {
+      for (let offset = 0; offset < items.length; offset += 25) {
+        const response = await apiClient.post('/lists/first/add', { items: items.slice(offset, offset + 25) })
+        assert.equal(response.status, 200, response.text)
       }
     }
-    const some = (count: number, nameOf: (n: number) => string, shopOf: (n: number) => string) =>
-      Array.from({ length: count }, (_, n) => ({ name: nameOf(n), shop: shopOf(n) }))
-    const long = (n: number) => `${n}`.padEnd(6, '.') + '🥛'.repeat(134)
+    const buildItems = (count: number, getName: (n: number) => string, getShop: (n: number) => string) =>
+      Array.from({ length: count }, (_, n) => ({ name: getName(n), shop: getShop(n) }))
+    const longName = (n: number) => `${n}`.padEnd(6, '.') + '🥛'.repeat(134)
 
-    const many = await member(t)
+    const manyNamesUser = await createUser(t)
     await add(
-      many.program,
-      some(
+      manyNamesUser.apiClient,
+      buildItems(
         310,
         n => `n${n}`,
         n => `Loja ${n}`
       )
     )
     await add(
-      many.program,
-      some(
+      manyNamesUser.apiClient,
+      buildItems(
         310,
         n => `m${n}`,
         () => 'Lidl'
       )
     )
-    assert.equal(await sendBack(many.program, '/shops', 'shops', 300), 300)
-    assert.equal(await sendBack(many.program, inShop('Lidl'), 'items', 300), 300)
+    assert.equal(await assertRoundTrip(manyNamesUser.apiClient, '/shops', 'shops', 300), 300)
+    assert.equal(await assertRoundTrip(manyNamesUser.apiClient, itemOrderPath('Lidl'), 'items', 300), 300)
 
-    const wide = await member(t)
-    await add(wide.program, some(60, long, long))
+    const longNamesUser = await createUser(t)
+    await add(longNamesUser.apiClient, buildItems(60, longName, longName))
     await add(
-      wide.program,
-      some(60, long, () => 'Lidl')
+      longNamesUser.apiClient,
+      buildItems(60, longName, () => 'Lidl')
     )
-    await sendBack(wide.program, '/shops', 'shops', 59)
-    await sendBack(wide.program, inShop('Lidl'), 'items', 59)
+    await assertRoundTrip(longNamesUser.apiClient, '/shops', 'shops', 59)
+    await assertRoundTrip(longNamesUser.apiClient, itemOrderPath('Lidl'), 'items', 59)
 
     // As rows of other applications may have it.
-    const odd = await member(t)
+    const legacyUser = await createUser(t)
     await add(
-      odd.program,
-      some(
+      legacyUser.apiClient,
+      buildItems(
         2,
         n => `n${n}`,
         n => `Loja ${n}`
       )
     )
-    const account = `(select id_cliente from clientes where email = '${odd.client.account.email}')`
+    const account = `(select id_cliente from clientes where email = '${legacyUser.client.account.email}')`
     await site.database.query(
       `insert into compras (id_cliente, tipo, quantidade, local) values (${account}, 'a\tb', 1, 'Loja 1'), (${account}, 'Sal', 1, 'c\td')`
     )
-    assert.equal(await sendBack(odd.program, '/shops', 'shops', 2), 2)
-    assert.equal(await sendBack(odd.program, inShop('Loja 1'), 'items', 1), 1)
+    assert.equal(await assertRoundTrip(legacyUser.apiClient, '/shops', 'shops', 2), 2)
+    assert.equal(await assertRoundTrip(legacyUser.apiClient, itemOrderPath('Loja 1'), 'items', 1), 1)
   })
 
   test('is refused where it cannot be one, with the name that will not do', async t => {
-    const { program } = await member(t)
-    const before = await countOf('shop_orders')
-    const many = (count: number) => Array.from({ length: count }, (_, n) => `n${n}`)
-    for (const [path, field, wrong] of [
+    const { apiClient } = await createUser(t)
+    const before = await countRows('shop_orders')
+    const buildNames = (count: number) => Array.from({ length: count }, (_, n) => `n${n}`)
+    for (const [path, field, cases] of [
       [
         '/shops',
         'shops',
@@ -260,54 +269,54 @@ forEachEngine('the order of shops by the API', engine => {
             ['/shops/0', '/shops/1']
           ],
           [['x'.repeat(141)], ['/shops/0']],
-          [many(301), ['/shops']],
+          [buildNames(301), ['/shops']],
           [[7], ['/shops/0']]
         ]
       ],
       [
-        inShop('Lidl'),
+        itemOrderPath('Lidl'),
         'items',
         [
           [['Pão', 'pao'], ['/items/1']],
           [[''], ['/items/0']],
           [['\u200b'], ['/items/0']],
-          [many(301), ['/items']],
+          [buildNames(301), ['/items']],
           ['Pão', ['/items']]
         ]
       ]
     ] as const) {
-      for (const [names, pointers] of wrong) {
-        const { errors } = assertProblem(await put(program, path, { [field]: names }), 400, 'invalid')
+      for (const [names, pointers] of cases) {
+        const { errors } = assertProblem(await put(apiClient, path, { [field]: names }), 400, 'invalid')
         assert.deepEqual(
           errors?.map(({ pointer }) => pointer),
           pointers,
           JSON.stringify(names)
         )
       }
-      assertProblem(await put(program, path, {}), 400, 'invalid')
-      assertProblem(await put(program, path, { [field]: [], colour: 'red' }), 400, 'invalid')
+      assertProblem(await put(apiClient, path, {}), 400, 'invalid')
+      assertProblem(await put(apiClient, path, { [field]: [], colour: 'red' }), 400, 'invalid')
     }
     for (const query of ['', '?shop=', '?shop=%20', '?shop=a,b', '?shop=a&shop=b', '?loja=a', '?shop=%00']) {
-      assertProblem(await program.get(`/shops/items${query}`), 400, 'invalid')
-      assertProblem(await put(program, `/shops/items${query}`, { items: [] }), 400, 'invalid')
+      assertProblem(await apiClient.get(`/shops/items${query}`), 400, 'invalid')
+      assertProblem(await put(apiClient, `/shops/items${query}`, { items: [] }), 400, 'invalid')
     }
-    assertProblem(await program.get(inShop('Nenhures')), 404, 'not_found')
-    assert.equal(await countOf('shop_orders'), before)
+    assertProblem(await apiClient.get(itemOrderPath('Nenhures')), 404, 'not_found')
+    assert.equal(await countRows('shop_orders'), before)
   })
 
   test('is the account’s own, and has an end', async t => {
-    const owner = await member(t)
-    await put(owner.program, '/shops', { shops: ['Segredo'] })
-    await put(owner.program, inShop('Segredo'), { items: ['Surpresa'] })
-    const { client, program } = await member(t)
-    assert.deepEqual(await shopsOf(program), [])
-    assertProblem(await program.get(inShop('Segredo')), 404, 'not_found')
-    await put(program, inShop('Segredo'), { items: ['Minha'] })
-    assert.deepEqual(await itemsIn(owner.program, 'Segredo'), ['Surpresa'])
+    const owner = await createUser(t)
+    await put(owner.apiClient, '/shops', { shops: ['Segredo'] })
+    await put(owner.apiClient, itemOrderPath('Segredo'), { items: ['Surpresa'] })
+    const { client, apiClient } = await createUser(t)
+    assert.deepEqual(await getShopOrder(apiClient), [])
+    assertProblem(await apiClient.get(itemOrderPath('Segredo')), 404, 'not_found')
+    await put(apiClient, itemOrderPath('Segredo'), { items: ['Minha'] })
+    assert.deepEqual(await getItemOrder(owner.apiClient, 'Segredo'), ['Surpresa'])
     const [row] = await site.database.query(
       `select id_cliente as id from clientes where email = '${client.account.email}'`
     )
-    await put(program, '/shops', { shops: [] })
+    await put(apiClient, '/shops', { shops: [] })
     const rows = Array.from(
       { length: 199 },
       (_, n) => `(${row?.id}, 'n${n}', 'n${n}', '{"shop":"n${n}","names":[]}', 0, '[]', 1, 1)`
@@ -315,9 +324,9 @@ forEachEngine('the order of shops by the API', engine => {
     await site.database.query(
       `insert into shop_orders (account_id, shop, name, ordered, by_hand, trips, learns, version) values ${rows.join()}`
     )
-    assertProblem(await put(program, inShop('Mais uma'), { items: ['x'] }), 409, 'shops_full')
-    assert.equal((await put(program, inShop('n7'), { items: ['x'] })).status, 200)
+    assertProblem(await put(apiClient, itemOrderPath('Mais uma'), { items: ['x'] }), 409, 'shops_full')
+    assert.equal((await put(apiClient, itemOrderPath('n7'), { items: ['x'] })).status, 200)
   })
 
-  allSeen()
+  testResponseCoverage()
 })

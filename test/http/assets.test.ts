@@ -7,22 +7,22 @@ import sharp from 'sharp'
 import { bundle } from '../../scripts/bundle.mjs'
 import {
   Client,
+  createTempFolder,
   findTags,
   forEachEngine,
+  REPO_ROOT,
   request,
-  root,
   type Scope,
   sharedSite,
   startServer,
-  type TestServer,
-  tempFolder
+  type TestServer
 } from '../helper.ts'
 
-const YEAR = 'public, max-age=31536000, immutable'
+const CACHE_FOR_A_YEAR = 'public, max-age=31536000, immutable'
 
 /** The program built with other styles, and with some that this one does not have. Resolves with its `cli.js`. */
 async function buildNextRelease(t: Scope): Promise<string> {
-  const folder = await tempFolder(t)
+  const folder = await createTempFolder(t)
   for (const name of [
     'dist',
     'views',
@@ -34,16 +34,16 @@ async function buildNextRelease(t: Scope): Promise<string> {
     'web',
     'src'
   ]) {
-    await cp(join(root, name), join(folder, name), { recursive: true })
+    await cp(join(REPO_ROOT, name), join(folder, name), { recursive: true })
   }
-  await symlink(join(root, 'node_modules'), join(folder, 'node_modules'))
+  await symlink(join(REPO_ROOT, 'node_modules'), join(folder, 'node_modules'))
   await appendFile(join(folder, 'static/main.css'), '.of-the-next-release { color: red }\n')
   await writeFile(join(folder, 'static/of-the-next-release.css'), '.new { color: red }\n')
   await bundle(folder, join(folder, 'dist/static'))
   return join(folder, 'dist/cli.js')
 }
 
-const stylesheetOf = async ({ url }: TestServer): Promise<string> => {
+const getStylesheetUrl = async ({ url }: TestServer): Promise<string> => {
   const { text } = await request(url, { headers: { accept: 'text/html' } })
   return findTags(text, 'link').find(({ rel }) => rel === 'stylesheet')?.href ?? ''
 }
@@ -52,45 +52,48 @@ forEachEngine(
   'assets',
   engine => {
     const site = sharedSite(engine)
-    let next: TestServer
+    let nextRelease: TestServer
     before(async () => {
-      next = await startServer(site.scope, site.database.env, { cli: await buildNextRelease(site.scope) })
+      nextRelease = await startServer(site.scope, site.database.env, { cli: await buildNextRelease(site.scope) })
     })
 
     test("another release's are answered with this server's of that name, for this once", async () => {
-      for (const [page, asset] of [
-        [next, site.server],
-        [site.server, next]
+      for (const [pageServer, assetServer] of [
+        [nextRelease, site.server],
+        [site.server, nextRelease]
       ] as const) {
-        const theirs = await stylesheetOf(page)
-        const ours = await stylesheetOf(asset)
-        assert.notEqual(theirs, ours)
-        const right = await request(`${asset.url}${ours}`)
+        const foreignUrl = await getStylesheetUrl(pageServer)
+        const ownUrl = await getStylesheetUrl(assetServer)
+        assert.notEqual(foreignUrl, ownUrl)
+        const expected = await request(`${assetServer.url}${ownUrl}`)
         for (const method of ['GET', 'HEAD']) {
           for (const encoding of ['identity', 'gzip', 'br']) {
-            const reply = await request(`${asset.url}${theirs}`, { method, headers: { 'accept-encoding': encoding } })
-            assert.equal(reply.status, 200)
-            assert.equal(reply.headers['cache-control'], 'no-store')
-            assert.equal(reply.headers['content-type'], right.headers['content-type'])
-            assert.equal(reply.headers['content-encoding'], encoding === 'identity' ? undefined : encoding)
-            if (method === 'GET' && encoding === 'identity') assert.equal(reply.text, right.text)
+            const response = await request(`${assetServer.url}${foreignUrl}`, {
+              method,
+              headers: { 'accept-encoding': encoding }
+            })
+            assert.equal(response.status, 200)
+            assert.equal(response.headers['cache-control'], 'no-store')
+            assert.equal(response.headers['content-type'], expected.headers['content-type'])
+            assert.equal(response.headers['content-encoding'], encoding === 'identity' ? undefined : encoding)
+            if (method === 'GET' && encoding === 'identity') assert.equal(response.text, expected.text)
           }
         }
       }
     })
 
     test("each server's own are kept for a year", async () => {
-      for (const server of [site.server, next]) {
-        const reply = await request(`${server.url}${await stylesheetOf(server)}`)
-        assert.equal(reply.status, 200)
-        assert.equal(reply.headers['cache-control'], YEAR)
-        assert.equal(reply.text.includes('of-the-next-release'), server === next)
+      for (const server of [site.server, nextRelease]) {
+        const response = await request(`${server.url}${await getStylesheetUrl(server)}`)
+        assert.equal(response.status, 200)
+        assert.equal(response.headers['cache-control'], CACHE_FOR_A_YEAR)
+        assert.equal(response.text.includes('of-the-next-release'), server === nextRelease)
       }
     })
 
     test('each page names the styles before its first line, and what they name is found from any page', async t => {
       const client = new Client(t, site.server)
-      const href = await stylesheetOf(site.server)
+      const href = await getStylesheetUrl(site.server)
       for (const path of ['/', '/login', '/nowhere']) {
         const { headers } = await client.get(path)
         assert.equal(headers.link, `<${href}>; rel=preload; as=style`, path)
@@ -99,7 +102,7 @@ forEachEngine(
       assert.ok(pictures.length > 0)
       for (const [, url = ''] of pictures) {
         assert.match(url, /^\/static\//)
-        assert.equal((await client.get(url)).headers['cache-control'], YEAR)
+        assert.equal((await client.get(url)).headers['cache-control'], CACHE_FOR_A_YEAR)
       }
     })
 
@@ -115,7 +118,7 @@ forEachEngine(
     })
 
     test('a name that this release does not know is not found, and nobody keeps that', async () => {
-      const names = JSON.parse(await readFile(join(root, 'dist/static/manifest.json'), 'utf8')) as Record<
+      const manifest = JSON.parse(await readFile(join(REPO_ROOT, 'dist/static/manifest.json'), 'utf8')) as Record<
         string,
         string
       >
@@ -125,7 +128,7 @@ forEachEngine(
         'main.0123ABCD.0123ABCD.css',
         'main.0123abc.css',
         'main.0123-BCD.css',
-        `${names['main.css']}.br`,
+        `${manifest['main.css']}.br`,
         'manifest.json',
         'toString.0123ABCD.js',
         '__proto__.0123ABCD.css',
@@ -138,14 +141,14 @@ forEachEngine(
       ]
       for (const path of paths) {
         for (const accept of ['text/html', '*/*', 'text/css,*/*;q=0.1']) {
-          const reply = await request(`${site.server.url}/static/${path}`, { headers: { accept } })
-          assert.equal(reply.status, 404, path)
-          assert.equal(reply.headers['cache-control'], 'no-store', path)
+          const response = await request(`${site.server.url}/static/${path}`, { headers: { accept } })
+          assert.equal(response.status, 404, path)
+          assert.equal(response.headers['cache-control'], 'no-store', path)
         }
       }
-      const isThere = await request(`${next.url}/static/of-the-next-release.0123ABCD.css`)
-      assert.equal(isThere.status, 200, 'where it is known, any hash will do')
-      assert.equal(isThere.headers['cache-control'], 'no-store')
+      const knownAsset = await request(`${nextRelease.url}/static/of-the-next-release.0123ABCD.css`)
+      assert.equal(knownAsset.status, 200, 'where it is known, any hash will do')
+      assert.equal(knownAsset.headers['cache-control'], 'no-store')
     })
   },
   ['sqlite']

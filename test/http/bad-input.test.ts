@@ -7,12 +7,12 @@ import {
   forEachEngine,
   newAccount,
   request,
-  sessionCookie,
+  SESSION_COOKIE_NAME,
   sharedSite,
   signedIn
 } from '../helper.ts'
 
-const json = { accept: 'application/json' }
+const acceptJson = { accept: 'application/json' }
 const item = { product_type: 'Peras', quantity: '3', local: 'Praça' }
 
 forEachEngine('requests that make no sense', engine => {
@@ -24,10 +24,10 @@ forEachEngine('requests that make no sense', engine => {
     const operation = client.hidden('operation') ?? ''
     for (const token of [undefined, '', 'x', other.csrf(), `${client.csrf()}x`, '🍊', 'a'.repeat(5000)]) {
       const form = { ...item, operation, ...(token === undefined ? {} : { csrf_token: token }) }
-      const reply = await client.postRaw('/carrinho/', form)
-      assert.equal(reply.status, 403, String(token).slice(0, 20))
-      for (const [name, value] of Object.entries(item)) assert.equal(findInput(reply.text, name)?.value, value)
-      const asJson = await client.postRaw('/carrinho/', form, json)
+      const response = await client.postRaw('/carrinho/', form)
+      assert.equal(response.status, 403, String(token).slice(0, 20))
+      for (const [name, value] of Object.entries(item)) assert.equal(findInput(response.text, name)?.value, value)
+      const asJson = await client.postRaw('/carrinho/', form, acceptJson)
       assert.equal(asJson.status, 403)
       assert.equal((asJson.json() as { error: string }).error, 'csrf')
     }
@@ -37,24 +37,24 @@ forEachEngine('requests that make no sense', engine => {
   test('the form that comes back after a 403 can be sent', async t => {
     const client = await signedIn(t, site.server)
     const operation = client.hidden('operation') ?? ''
-    const refused = await client.postRaw('/carrinho/', { ...item, operation, csrf_token: 'old' })
-    assert.equal(refused.status, 403)
-    const reply = await client.post('/carrinho/', { ...item, operation: client.hidden('operation') ?? '' })
-    assert.equal(reply.status, 303)
+    const rejected = await client.postRaw('/carrinho/', { ...item, operation, csrf_token: 'old' })
+    assert.equal(rejected.status, 403)
+    const response = await client.post('/carrinho/', { ...item, operation: client.hidden('operation') ?? '' })
+    assert.equal(response.status, 303)
     assert.equal((await client.items()).length, 1)
   })
 
   test('a form from another origin gets 403, even with the right token', async t => {
     const client = await signedIn(t, site.server)
-    const foreign: Record<string, string>[] = [
+    const crossSiteHeaders: Record<string, string>[] = [
       { origin: 'https://evil.example' },
       { origin: 'null' },
       { origin: `${site.server.url}.evil.example` },
       { 'sec-fetch-site': 'cross-site' }
     ]
-    for (const headers of foreign) {
-      const reply = await client.post('/carrinho/', item, headers)
-      assert.equal(reply.status, 403, JSON.stringify(headers))
+    for (const headers of crossSiteHeaders) {
+      const response = await client.post('/carrinho/', item, headers)
+      assert.equal(response.status, 403, JSON.stringify(headers))
       await client.get('/carrinho/')
     }
     assert.deepEqual(await client.items(), [])
@@ -63,9 +63,9 @@ forEachEngine('requests that make no sense', engine => {
   test('every form that changes something asks for the token', async t => {
     const client = await signedIn(t, site.server)
     await client.addItem()
-    const [mine] = await client.items()
+    const [added] = await client.items()
     for (const [path, form] of [
-      ['/apagar_artigo', { id: String(mine?.id) }],
+      ['/apagar_artigo', { id: String(added?.id) }],
       ['/logout', {}],
       [
         '/conta/password',
@@ -78,32 +78,36 @@ forEachEngine('requests that make no sense', engine => {
     ] as const) {
       assert.equal((await client.postRaw(path, { ...form })).status, 403, path)
     }
-    const reply = await client.postJson('/apagar_artigo', { id: mine?.id }, { 'x-csrf-token': 'wrong' })
-    assert.equal(reply.status, 403)
-    assert.equal((reply.json() as { error: string }).error, 'csrf')
+    const response = await client.postJson('/apagar_artigo', { id: added?.id }, { 'x-csrf-token': 'wrong' })
+    assert.equal(response.status, 403)
+    assert.equal((response.json() as { error: string }).error, 'csrf')
     assert.equal((await client.items()).length, 1)
-    const visitor = new Client(t, site.server)
+    const anonymous = new Client(t, site.server)
     for (const path of ['/login', '/signup']) {
-      assert.equal((await visitor.postRaw(path, { ...newAccount() })).status, 403, path)
+      assert.equal((await anonymous.postRaw(path, { ...newAccount() })).status, 403, path)
     }
   })
 
   test('a refused login form keeps the e-mail and never shows the password', async t => {
     const client = new Client(t, site.server)
     const account = newAccount()
-    const reply = await client.postRaw('/login', { email: account.email, password: account.password, csrf_token: 'x' })
-    assert.equal(reply.status, 403)
-    assert.ok(reply.text.includes(account.email))
-    assert.ok(!reply.text.includes(account.password))
+    const response = await client.postRaw('/login', {
+      email: account.email,
+      password: account.password,
+      csrf_token: 'x'
+    })
+    assert.equal(response.status, 403)
+    assert.ok(response.text.includes(account.email))
+    assert.ok(!response.text.includes(account.password))
   })
 
   test('a token from before signing in is no longer good', async t => {
     const { account } = await signedIn(t, site.server)
     const client = new Client(t, site.server)
     await client.get('/login')
-    const before = client.csrf() ?? ''
+    const oldToken = client.csrf() ?? ''
     await client.login(account)
-    assert.equal((await client.postRaw('/carrinho/', { ...item, csrf_token: before })).status, 403)
+    assert.equal((await client.postRaw('/carrinho/', { ...item, csrf_token: oldToken })).status, 403)
   })
 
   test('a body over 64 KiB gets 413', async t => {
@@ -130,10 +134,10 @@ forEachEngine('requests that make no sense', engine => {
       })
     for (const coding of ['gzip', 'br', 'identity, gzip', 'x']) {
       for (const body of [form, gzipSync(form)]) {
-        const reply = await send(coding, body, json)
-        assert.equal(reply.status, 415, coding)
-        assert.equal((reply.json() as { error: string }).error, 'unsupported_media_type')
-        assert.equal(reply.headers['accept-encoding'], 'identity')
+        const response = await send(coding, body, acceptJson)
+        assert.equal(response.status, 415, coding)
+        assert.equal((response.json() as { error: string }).error, 'unsupported_media_type')
+        assert.equal(response.headers['accept-encoding'], 'identity')
       }
     }
     const page = await send('gzip', gzipSync(form))
@@ -155,9 +159,12 @@ forEachEngine('requests that make no sense', engine => {
       'text/json; {}'
     ]) {
       for (const path of ['/carrinho/', '/apagar_artigo', '/login']) {
-        const reply = await client.send('POST', path, { headers: { 'content-type': type, ...json }, body: 'a=b' })
-        assert.equal(reply.status, 415, `${type} on ${path}`)
-        assert.ok((reply.json() as { error: string }).error)
+        const response = await client.send('POST', path, {
+          headers: { 'content-type': type, ...acceptJson },
+          body: 'a=b'
+        })
+        assert.equal(response.status, 415, `${type} on ${path}`)
+        assert.ok((response.json() as { error: string }).error)
       }
     }
     const page = await client.send('POST', '/carrinho/', { headers: { 'content-type': 'text/plain' }, body: 'a=b' })
@@ -178,13 +185,13 @@ forEachEngine('requests that make no sense', engine => {
       "{'id': 7}",
       '[1,2'
     ]) {
-      const reply = await client.postJson('/apagar_artigo', body)
-      assert.equal(reply.status, 400, JSON.stringify(body))
-      assert.ok((reply.json() as { error: string }).error)
+      const response = await client.postJson('/apagar_artigo', body)
+      assert.equal(response.status, 400, JSON.stringify(body))
+      assert.ok((response.json() as { error: string }).error)
     }
     for (const body of ['7', '"7"', 'null', '[]', '[{"id": 7}]', 'true']) {
-      const reply = await client.postJson('/apagar_artigo', body)
-      assert.ok([200, 400].includes(reply.status), `${body} answered ${reply.status}`)
+      const response = await client.postJson('/apagar_artigo', body)
+      assert.ok([200, 400].includes(response.status), `${body} returned ${response.status}`)
     }
   })
 
@@ -198,21 +205,21 @@ forEachEngine('requests that make no sense', engine => {
       assert.equal((await client.postJson('/apagar_artigo', body)).status, 400, body)
     }
     for (const key of ['__proto__', 'constructor', 'prototype']) {
-      const reply = await client.post('/carrinho/', { ...item, [key]: 'x' })
-      assert.equal(reply.status, 400, key)
+      const response = await client.post('/carrinho/', { ...item, [key]: 'x' })
+      assert.equal(response.status, 400, key)
     }
     assert.deepEqual(await client.items(), [])
   })
 
   test('a field called as what every object has is a field like any other that nobody asked for', async t => {
     const client = await signedIn(t, site.server)
-    const visitor = new Client(t, site.server)
+    const anonymous = new Client(t, site.server)
     const names = [...Object.getOwnPropertyNames(Object.prototype), 'length', 'then', 'toJSON', 'csrf_token.x']
     let added = 0
-    for (const name of names.filter(each => !['__proto__', 'constructor'].includes(each))) {
+    for (const name of names.filter(candidate => !['__proto__', 'constructor'].includes(candidate))) {
       await client.get('/carrinho/')
-      const reply = await client.post('/carrinho/', { ...item, [name]: 'x' })
-      assert.equal(reply.status, 303, name)
+      const response = await client.post('/carrinho/', { ...item, [name]: 'x' })
+      assert.equal(response.status, 303, name)
       added += 1
       const asJson = await client.postJson('/carrinho/', JSON.stringify({ ...item, [name]: 'x' }))
       assert.equal(asJson.status, 201, `${name} as JSON`)
@@ -223,30 +230,35 @@ forEachEngine('requests that make no sense', engine => {
       // A refused form is shown again, with the labels of its fields.
       for (const form of [{ ...item, [name]: 'x', csrf_token: 'old' }, { [name]: 'x' }]) {
         const { status } = await client.postRaw('/carrinho/', form)
-        assert.ok([400, 403].includes(status), `${name} answered ${status}`)
+        assert.ok([400, 403].includes(status), `${name} returned ${status}`)
       }
       for (const path of ['/', '/carrinho/', '/login', '/nowhere']) {
         const pairs = `${name}=x&next=${name}&product_type=${name}`
-        for (const who of [client, visitor]) {
-          const { status } = await who.get(`${path}?${pairs}`, { cookie: `${name}=x; carrinho_lang=${name}` })
-          assert.ok(status < 500, `${path}?${pairs} answered ${status}`)
+        for (const sender of [client, anonymous]) {
+          const { status } = await sender.get(`${path}?${pairs}`, { cookie: `${name}=x; carrinho_lang=${name}` })
+          assert.ok(status < 500, `${path}?${pairs} returned ${status}`)
         }
       }
-      await visitor.get('/login')
+      await anonymous.get('/login')
       for (const form of [
         { lang: name, next: '/' },
         { lang: 'pt', next: name }
       ]) {
-        const { status } = await visitor.post('/idioma', form)
-        assert.ok([303, 400].includes(status), `${JSON.stringify(form)} answered ${status}`)
+        const { status } = await anonymous.post('/idioma', form)
+        assert.ok([303, 400].includes(status), `${JSON.stringify(form)} returned ${status}`)
       }
       for (const header of ['accept-language', 'accept', 'accept-encoding']) {
-        const { status } = await visitor.get('/login', { [header]: name })
+        const { status } = await anonymous.get('/login', { [header]: name })
         assert.equal(status, 200, `${header}: ${name}`)
       }
-      const { status } = await visitor.postRaw('/login', { email: name, password: name, [name]: 'x', csrf_token: 'x' })
-      assert.ok([400, 403].includes(status), `${name} at login answered ${status}`)
-      const missing = await request(`${site.server.url}/static/${name}`, { headers: json })
+      const { status } = await anonymous.postRaw('/login', {
+        email: name,
+        password: name,
+        [name]: 'x',
+        csrf_token: 'x'
+      })
+      assert.ok([400, 403].includes(status), `${name} at login returned ${status}`)
+      const missing = await request(`${site.server.url}/static/${name}`, { headers: acceptJson })
       assert.equal(missing.status, 404, `/static/${name}`)
     }
     assert.ok(!site.server.logs.some(line => line.includes('"failed"')), 'nothing was our own fault')
@@ -257,29 +269,29 @@ forEachEngine('requests that make no sense', engine => {
     const csrf_token = client.csrf() ?? ''
     for (const name of Object.keys(item)) {
       const pairs: [string, string][] = [...Object.entries({ ...item, csrf_token }), [name, 'again']]
-      const reply = await client.postRaw('/carrinho/', pairs)
-      assert.equal(reply.status, 400, name)
+      const response = await client.postRaw('/carrinho/', pairs)
+      assert.equal(response.status, 400, name)
     }
     for (const name of ['csrf_token', 'operation']) {
       const pairs: [string, string][] = [...Object.entries({ ...item, csrf_token, operation: 'abc' }), [name, 'again']]
-      const reply = await client.postRaw('/carrinho/', pairs)
-      assert.ok([400, 403].includes(reply.status), `${name} answered ${reply.status}`)
+      const response = await client.postRaw('/carrinho/', pairs)
+      assert.ok([400, 403].includes(response.status), `${name} returned ${response.status}`)
     }
-    const twice = await client.postRaw('/apagar_artigo', [
+    const duplicateId = await client.postRaw('/apagar_artigo', [
       ['csrf_token', csrf_token],
       ['id', '1'],
       ['id', '2']
     ])
-    assert.equal(twice.status, 400)
+    assert.equal(duplicateId.status, 400)
     const login = new Client(t, site.server)
     await login.get('/login')
-    const reply = await login.postRaw('/login', [
+    const response = await login.postRaw('/login', [
       ['csrf_token', login.csrf() ?? ''],
       ['email', client.account.email],
       ['email', 'other@example.org'],
       ['password', client.account.password]
     ])
-    assert.equal(reply.status, 400)
+    assert.equal(response.status, 400)
     assert.deepEqual(await client.items(), [])
   })
 
@@ -293,16 +305,16 @@ forEachEngine('requests that make no sense', engine => {
       'a[b][c]=1&a[b]=2',
       '\u0000'
     ]) {
-      const reply = await client.send('POST', '/carrinho/', {
+      const response = await client.send('POST', '/carrinho/', {
         headers: { 'content-type': 'application/x-www-form-urlencoded' },
         body: `${body}&csrf_token=${encodeURIComponent(client.csrf() ?? '')}`
       })
-      assert.ok(reply.status >= 300 && reply.status < 500, `${JSON.stringify(body)} answered ${reply.status}`)
+      assert.ok(response.status >= 300 && response.status < 500, `${JSON.stringify(body)} returned ${response.status}`)
       await client.get('/carrinho/')
     }
-    const many = Array.from({ length: 5000 }, (_, n): [string, string] => [`f${n}`, '1'])
-    const reply = await client.postRaw('/carrinho/', many)
-    assert.ok(reply.status >= 300 && reply.status < 500, `5000 fields answered ${reply.status}`)
+    const manyFields = Array.from({ length: 5000 }, (_, n): [string, string] => [`f${n}`, '1'])
+    const response = await client.postRaw('/carrinho/', manyFields)
+    assert.ok(response.status >= 300 && response.status < 500, `5000 fields returned ${response.status}`)
   })
 
   test('an unknown path gets a 404 page, or JSON', async () => {
@@ -317,12 +329,12 @@ forEachEngine('requests that make no sense', engine => {
       '/__proto__'
     ]) {
       const page = await request(`${site.server.url}${path}`, { headers: { accept: 'text/html' } })
-      assert.ok([400, 404].includes(page.status), `${path} answered ${page.status}`)
+      assert.ok([400, 404].includes(page.status), `${path} returned ${page.status}`)
       assert.match(page.headers['content-type'] ?? '', /text\/html/, path)
     }
-    const answer = await request(`${site.server.url}/nowhere`, { headers: json })
-    assert.equal(answer.status, 404)
-    assert.equal((answer.json() as { error: string }).error, 'not_found')
+    const jsonResponse = await request(`${site.server.url}/nowhere`, { headers: acceptJson })
+    assert.equal(jsonResponse.status, 404)
+    assert.equal((jsonResponse.json() as { error: string }).error, 'not_found')
   })
 
   test('a wrong method gets a 405 page that names the right ones, or JSON', async () => {
@@ -344,9 +356,9 @@ forEachEngine('requests that make no sense', engine => {
       assert.equal(page.status, 405, `${method} ${path}`)
       assert.ok(page.headers.allow?.split(/, */).includes(allowed), `${method} ${path}: Allow: ${page.headers.allow}`)
       assert.match(page.headers['content-type'] ?? '', /text\/html/, path)
-      const answer = await request(`${site.server.url}${path}`, { method, headers: json })
-      assert.equal(answer.status, 405)
-      assert.equal((answer.json() as { error: string }).error, 'method_not_allowed')
+      const jsonResponse = await request(`${site.server.url}${path}`, { method, headers: acceptJson })
+      assert.equal(jsonResponse.status, 405)
+      assert.equal((jsonResponse.json() as { error: string }).error, 'method_not_allowed')
     }
   })
 
@@ -356,9 +368,9 @@ forEachEngine('requests that make no sense', engine => {
     assert.equal((await client.get('/carrinho/')).status, 200)
     assert.equal((await client.addItem()).status, 303)
     for (const n of [8, 9]) client.cookies.set(`other_${n}`, 'x'.repeat(4000))
-    const reply = await client.get('/carrinho/')
-    assert.equal(reply.status, 431)
-    assert.match(reply.text, /"headers_too_large".*cookies/)
+    const response = await client.get('/carrinho/')
+    assert.equal(response.status, 431)
+    assert.match(response.text, /"headers_too_large".*cookies/)
   })
 
   test('headers that no browser sends never break anything', async t => {
@@ -378,16 +390,16 @@ forEachEngine('requests that make no sense', engine => {
       { 'if-none-match': '*' },
       { range: 'bytes=0-1' }
     ] as Record<string, string>[]) {
-      const reply = await client.get('/carrinho/', headers)
-      assert.ok(reply.status < 500, `${JSON.stringify(headers).slice(0, 80)} answered ${reply.status}`)
+      const response = await client.get('/carrinho/', headers)
+      assert.ok(response.status < 500, `${JSON.stringify(headers).slice(0, 80)} returned ${response.status}`)
       const login = new Client(t, site.server)
       const { status } = await login.get('/login', headers)
-      assert.ok(status < 500, `${JSON.stringify(headers).slice(0, 80)} answered ${status}`)
+      assert.ok(status < 500, `${JSON.stringify(headers).slice(0, 80)} returned ${status}`)
       await login.get('/login')
-      const signedInWith = await login.post('/login', { ...client.account }, headers)
-      assert.ok(signedInWith.status < 500, `${JSON.stringify(headers).slice(0, 80)} answered ${signedInWith.status}`)
-      if (signedInWith.status === 303 && headers.cookie === undefined) {
-        assert.ok(login.cookies.has(sessionCookie), JSON.stringify(headers).slice(0, 80))
+      const loginResponse = await login.post('/login', { ...client.account }, headers)
+      assert.ok(loginResponse.status < 500, `${JSON.stringify(headers).slice(0, 80)} returned ${loginResponse.status}`)
+      if (loginResponse.status === 303 && headers.cookie === undefined) {
+        assert.ok(login.cookies.has(SESSION_COOKIE_NAME), JSON.stringify(headers).slice(0, 80))
       }
     }
   })

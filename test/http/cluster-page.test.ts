@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { type Language, translator } from '../../src/i18n/index.ts'
+import { getTranslatorForLanguage, type Language } from '../../src/i18n/index.ts'
 import {
   Client,
   findTags,
   forEachEngine,
-  ownProcess,
-  scriptTexts,
+  needsOwnProcess,
+  parseScriptTexts,
   sharedSite,
   signedIn,
   startServer,
@@ -21,22 +21,22 @@ describe('the page for demonstrations', () => {
     // The first two have styles and a script in themselves.
     for (let n = 0; n < 2; n++) await client.get('/cluster')
     for (const lang of ['pt', 'en', 'es'] as Language[]) {
-      const say = translator(lang)
+      const translate = getTranslatorForLanguage(lang)
       const { status, text, headers } = await client.get('/cluster', { 'accept-language': lang })
       assert.equal(status, 200)
       assert.equal(headers['cache-control'], 'no-store')
-      const shown = visibleText(text)
-      for (const words of [
-        say('cluster.title'),
-        say('cluster.noScript'),
-        say('server.again'),
-        say('cluster.js.noSession'),
+      const pageText = visibleText(text)
+      for (const expected of [
+        translate('cluster.title'),
+        translate('cluster.noScript'),
+        translate('server.again'),
+        translate('cluster.js.noSession'),
         site.server.name,
         String(headers['x-database-node'])
       ]) {
-        assert.ok(shown.includes(words), `${lang}: no ${words}`)
+        assert.ok(pageText.includes(expected), `${lang}: no ${expected}`)
       }
-      assert.doesNotMatch(shown, /\{\w+\}/)
+      assert.doesNotMatch(pageText, /\{\w+\}/)
       assert.doesNotMatch(
         text,
         /<script(?! type="application\/json")(?![^>]*\bsrc=)[^>]*>|<style|\bstyle=|\bon\w+=/,
@@ -47,25 +47,25 @@ describe('the page for demonstrations', () => {
 
   test('hands its scripts every text in the language of the page', async t => {
     const client = new Client(t, site.server)
-    const texts = async (lang: string) => {
+    const getScriptTexts = async (lang: string) => {
       const { text } = await client.get('/cluster', { 'accept-language': lang })
-      return scriptTexts(text) as Record<string, string>
+      return parseScriptTexts(text) as Record<string, string>
     }
-    const all = await Promise.all(['pt', 'en', 'es'].map(texts))
-    const placeholders = all.map(one =>
+    const catalogues = await Promise.all(['pt', 'en', 'es'].map(getScriptTexts))
+    const placeholders = catalogues.map(catalogue =>
       Object.fromEntries(
-        Object.entries(one).map(([name, text]) => [name, (text.match(/\{\w+\}/g) ?? []).sort().join(' ')])
+        Object.entries(catalogue).map(([name, text]) => [name, (text.match(/\{\w+\}/g) ?? []).sort().join(' ')])
       )
     )
-    assert.ok(Object.keys(all[0] ?? {}).length > 30)
+    assert.ok(Object.keys(catalogues[0] ?? {}).length > 30)
     assert.deepEqual(placeholders[1], placeholders[0])
     assert.deepEqual(placeholders[2], placeholders[0])
   })
 
-  test('tells programs where the session was made, and since when', ownProcess, async t => {
-    const visitor = new Client(t, site.server)
-    const reply = await visitor.getJson('/cluster')
-    assert.deepEqual(reply.json(), { server: site.server.name, databaseNode: null, slowNodes: [], session: null })
+  test('tells programs where the session was made, and since when', needsOwnProcess, async t => {
+    const anonymous = new Client(t, site.server)
+    const response = await anonymous.getJson('/cluster')
+    assert.deepEqual(response.json(), { server: site.server.name, databaseNode: null, slowNodes: [], session: null })
 
     const client = await signedIn(t, site.server)
     const other = await startServer(t, { ...site.database.env, SERVER_NAME: 'web-other' })
@@ -84,25 +84,29 @@ describe('the page for demonstrations', () => {
     assert.ok(Math.abs(Date.parse(session.since) - Date.now()) < 10 * 60_000)
 
     const page = visibleText((await client.get('/cluster', { 'accept-language': 'pt' })).text)
-    assert.ok(page.includes(translator('pt')('cluster.js.session', { madeOn: site.server.name, server: 'web-other' })))
+    assert.ok(
+      page.includes(
+        getTranslatorForLanguage('pt')('cluster.js.session', { madeOn: site.server.name, server: 'web-other' })
+      )
+    )
     assert.ok(!page.includes(client.account.email), 'an audience need not read it')
   })
 
-  test('is linked from every page that ends with who answered, and from no other', ownProcess, async t => {
+  test('is linked from every page that ends with who answered, and from no other', needsOwnProcess, async t => {
     const client = await signedIn(t, site.server)
-    const shown = await startServer(t, { ...site.database.env, SERVER_LINE: 'on' })
+    const withServerLine = await startServer(t, { ...site.database.env, SERVER_LINE: 'on' })
     for (const path of ['/', '/carrinho/', '/listas/', '/nowhere']) {
       client.moveTo(site.server)
-      const links = async () => findTags((await client.get(path)).text, 'a').map(({ href }) => href)
-      assert.ok(!(await links()).includes('/cluster'), path)
+      const getLinks = async () => findTags((await client.get(path)).text, 'a').map(({ href }) => href)
+      assert.ok(!(await getLinks()).includes('/cluster'), path)
       assert.ok(!client.page.includes(site.server.name), path)
-      client.moveTo(shown)
-      assert.ok((await links()).includes('/cluster'), path)
-      assert.ok(client.page.includes(shown.name), path)
+      client.moveTo(withServerLine)
+      assert.ok((await getLinks()).includes('/cluster'), path)
+      assert.ok(client.page.includes(withServerLine.name), path)
     }
   })
 
-  test('does not exist where it is off, and nothing links to it', ownProcess, async t => {
+  test('does not exist where it is off, and nothing links to it', needsOwnProcess, async t => {
     const client = await signedIn(t, site.server)
     client.moveTo(await startServer(t, { ...site.database.env, CLUSTER_PAGE: 'off', SERVER_LINE: 'on' }))
     assert.equal((await client.get('/cluster')).status, 404)
@@ -120,16 +124,16 @@ forEachEngine(
 
     test('is still a page, and tells programs that it does not know instead of that nobody is signed in', async t => {
       const client = await signedIn(t, site.server)
-      const lost = await startServer(
+      const withoutDatabase = await startServer(
         t,
         { ...site.database.env, DB_HOST: 'mysql://nobody:x@127.0.0.1:1/nothing', DB_REQUEST_MS: '300' },
         { waitFor: 'live' }
       )
-      client.moveTo(lost)
+      client.moveTo(withoutDatabase)
       const page = await client.get('/cluster', { 'accept-language': 'en' })
       assert.equal(page.status, 200)
-      assert.ok(visibleText(page.text).includes(translator('en')('server.unknown')))
-      assert.ok(!visibleText(page.text).includes(translator('en')('cluster.js.noSession')))
+      assert.ok(visibleText(page.text).includes(getTranslatorForLanguage('en')('server.unknown')))
+      assert.ok(!visibleText(page.text).includes(getTranslatorForLanguage('en')('cluster.js.noSession')))
       assert.equal((await client.getJson('/cluster')).status, 503)
     })
   },

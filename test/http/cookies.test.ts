@@ -4,27 +4,27 @@ import { describe, test } from 'node:test'
 import { Tokens } from '@fastify/csrf'
 import {
   Client,
+  createTestDatabase,
   findTags,
-  freshDatabase,
-  ownProcess,
-  type Reply,
+  needsOwnProcess,
   request,
   type Scope,
-  sessionCookie,
+  SESSION_COOKIE_NAME,
   sharedSite,
   signedIn,
-  startServer
+  startServer,
+  type TestResponse
 } from '../helper.ts'
 
 const item = { product_type: 'Peras', quantity: '3', local: 'Praça' }
-const overTls = { 'x-forwarded-proto': 'https' }
+const tlsHeaders = { 'x-forwarded-proto': 'https' }
 const secret = 'the secret of these servers 1234'
-const setCookies = (reply: Reply) => reply.headers['set-cookie'] ?? []
+const getSetCookies = (response: TestResponse) => response.headers['set-cookie'] ?? []
 
 /** A browser that comes over TLS, which ends before the server. */
 class TlsClient extends Client {
-  override send(method: string, path: string, options: Parameters<Client['send']>[2] = {}): Promise<Reply> {
-    return super.send(method, path, { ...options, headers: { ...overTls, ...options.headers } })
+  override send(method: string, path: string, options: Parameters<Client['send']>[2] = {}): Promise<TestResponse> {
+    return super.send(method, path, { ...options, headers: { ...tlsHeaders, ...options.headers } })
   }
 }
 
@@ -36,17 +36,17 @@ async function signedInOverTls(t: Scope, server: { url: string }): Promise<TlsCl
 }
 
 /** Whose list a request with this `Cookie` header gets: the first item on it, or undefined for a login. */
-async function listOf(url: string, cookie: string, headers: Record<string, string> = {}) {
-  const reply = await request(`${url}/carrinho/`, { headers: { accept: 'application/json', cookie, ...headers } })
-  assert.ok([200, 401].includes(reply.status), `answered ${reply.status}`)
-  const items = reply.status === 200 ? (reply.json() as { items: { tipo: string }[] }).items : []
-  return { reply, is: reply.status === 200 ? (items[0]?.tipo ?? 'empty') : undefined }
+async function identifyList(url: string, cookie: string, headers: Record<string, string> = {}) {
+  const response = await request(`${url}/carrinho/`, { headers: { accept: 'application/json', cookie, ...headers } })
+  assert.ok([200, 401].includes(response.status), `status ${response.status}`)
+  const items = response.status === 200 ? (response.json() as { items: { tipo: string }[] }).items : []
+  return { response, firstItem: response.status === 200 ? (items[0]?.tipo ?? 'empty') : undefined }
 }
 
 /** As releases signed before each thing had a key of its own. */
-function cookieOfBefore(cookie: string, by = secret): string {
+function toLegacyCookie(cookie: string, signingSecret = secret): string {
   const [, start, route = ''] = /^([\w-]{32})~[\w-]{43}((?:\.[\w-]+)?)$/.exec(cookie) ?? []
-  return `${start}~${createHmac('sha256', by).update(`${start}${route}`).digest('base64url')}${route}`
+  return `${start}~${createHmac('sha256', signingSecret).update(`${start}${route}`).digest('base64url')}${route}`
 }
 
 describe('cookies', () => {
@@ -54,14 +54,14 @@ describe('cookies', () => {
 
   test('have names behind TLS that no other host can set, and are never sent without', async t => {
     const client = new TlsClient(t, site.server)
-    const seen = new Map<string, string>()
-    const keep = (reply: Reply) => {
-      for (const line of setCookies(reply)) seen.set(line.slice(0, line.indexOf('=')), line)
-      return reply
+    const linesByName = new Map<string, string>()
+    const record = (response: TestResponse) => {
+      for (const line of getSetCookies(response)) linesByName.set(line.slice(0, line.indexOf('=')), line)
+      return response
     }
-    keep(await client.get('/signup'))
-    keep(await client.post('/idioma', { lang: 'en', next: '/' }))
-    keep(
+    record(await client.get('/signup'))
+    record(await client.post('/idioma', { lang: 'en', next: '/' }))
+    record(
       await client.post('/signup', {
         email: `${randomBytes(6).toString('hex')}@example.org`,
         name: 'Ana',
@@ -69,11 +69,11 @@ describe('cookies', () => {
       })
     )
     assert.deepEqual(
-      [...seen.keys()].filter(name => !name.startsWith('__Host-')),
+      [...linesByName.keys()].filter(name => !name.startsWith('__Host-')),
       []
     )
-    for (const name of ['session', 'csrf', 'flash', 'lang']) assert.ok(seen.has(`__Host-carrinho_${name}`), name)
-    for (const line of seen.values()) {
+    for (const name of ['session', 'csrf', 'flash', 'lang']) assert.ok(linesByName.has(`__Host-carrinho_${name}`), name)
+    for (const line of linesByName.values()) {
       assert.match(line, /; *Secure/, line)
       assert.match(line, /; *Path=\/(;|$)/, line)
       assert.match(line, /; *HttpOnly/, line)
@@ -88,85 +88,93 @@ describe('cookies', () => {
   test('without TLS have plain names, and are not Secure, or browsers would drop them', async t => {
     const client = new Client(t, site.server)
     await client.get('/signup')
-    const reply = await client.post('/idioma', { lang: 'es', next: '/' })
-    for (const line of setCookies(reply)) assert.doesNotMatch(line, /__Host-|Secure/)
+    const response = await client.post('/idioma', { lang: 'es', next: '/' })
+    for (const line of getSetCookies(response)) assert.doesNotMatch(line, /__Host-|Secure/)
     assert.ok(client.cookies.has('carrinho_csrf') && client.cookies.has('carrinho_lang'))
   })
 
   test('of a plain name, planted by another host of the domain, change nothing behind TLS', async t => {
-    const mine = await signedInOverTls(t, site.server)
-    await mine.addItem({ tipo: 'mine' })
+    const user = await signedInOverTls(t, site.server)
+    await user.addItem({ tipo: 'mine' })
     const other = await signedIn(t, site.server)
     await other.addItem({ tipo: 'theirs' })
     const otherTls = await signedInOverTls(t, site.server)
     await otherTls.addItem({ tipo: 'theirs' })
-    const my = `__Host-${sessionCookie}=${mine.cookies.get(`__Host-${sessionCookie}`)}`
+    const userCookie = `__Host-${SESSION_COOKIE_NAME}=${user.cookies.get(`__Host-${SESSION_COOKIE_NAME}`)}`
     for (const value of [
-      other.cookies.get(sessionCookie),
-      otherTls.cookies.get(`__Host-${sessionCookie}`),
+      other.cookies.get(SESSION_COOKIE_NAME),
+      otherTls.cookies.get(`__Host-${SESSION_COOKIE_NAME}`),
       'junk',
       ''
     ]) {
-      const planted = `${sessionCookie}=${value}`
-      for (const cookie of [`${planted}; ${my}`, `${my}; ${planted}`, `${planted}; ${planted}; ${my}`]) {
-        assert.equal((await listOf(site.server.url, cookie, overTls)).is, 'mine', cookie)
+      const planted = `${SESSION_COOKIE_NAME}=${value}`
+      for (const cookie of [
+        `${planted}; ${userCookie}`,
+        `${userCookie}; ${planted}`,
+        `${planted}; ${planted}; ${userCookie}`
+      ]) {
+        assert.equal((await identifyList(site.server.url, cookie, tlsHeaders)).firstItem, 'mine', cookie)
       }
-      assert.equal((await listOf(site.server.url, planted, overTls)).is, undefined, 'nor who is signed out')
+      assert.equal(
+        (await identifyList(site.server.url, planted, tlsHeaders)).firstItem,
+        undefined,
+        'nor who is signed out'
+      )
     }
   })
 
   test('of one name twice sign nobody out, nor in as somebody else, without TLS either', async t => {
-    const mine = await signedIn(t, site.server)
-    await mine.addItem({ tipo: 'mine' })
-    const again = new Client(t, site.server)
-    await again.login(mine.account)
+    const user = await signedIn(t, site.server)
+    await user.addItem({ tipo: 'mine' })
+    const secondSession = new Client(t, site.server)
+    await secondSession.login(user.account)
     const other = await signedIn(t, site.server)
     await other.addItem({ tipo: 'theirs' })
-    const named = (value: string | undefined) => `${sessionCookie}=${value}`
-    const my = named(mine.cookies.get(sessionCookie))
+    const toCookie = (value: string | undefined) => `${SESSION_COOKIE_NAME}=${value}`
+    const userCookie = toCookie(user.cookies.get(SESSION_COOKIE_NAME))
     const ended = await signedIn(t, site.server)
-    const dead = named(ended.cookies.get(sessionCookie))
+    const endedCookie = toCookie(ended.cookies.get(SESSION_COOKIE_NAME))
     await ended.get('/carrinho/')
     await ended.logout()
     for (const planted of [
-      named('junk'),
-      named(''),
-      named(`${'a'.repeat(32)}~${'b'.repeat(43)}`),
-      named('"quoted"'),
-      named(mine.cookies.get(sessionCookie)?.slice(0, -1)),
-      dead,
-      named(again.cookies.get(sessionCookie)),
-      Array.from({ length: 50 }, (_, n) => named(`junk${n}`)).join('; ')
+      toCookie('junk'),
+      toCookie(''),
+      toCookie(`${'a'.repeat(32)}~${'b'.repeat(43)}`),
+      toCookie('"quoted"'),
+      toCookie(user.cookies.get(SESSION_COOKIE_NAME)?.slice(0, -1)),
+      endedCookie,
+      toCookie(secondSession.cookies.get(SESSION_COOKIE_NAME)),
+      Array.from({ length: 50 }, (_, n) => toCookie(`junk${n}`)).join('; ')
     ]) {
-      for (const cookie of [`${planted}; ${my}`, `${my}; ${planted}`]) {
-        const { is, reply } = await listOf(site.server.url, cookie)
-        assert.equal(is, 'mine', cookie)
-        assert.ok(!setCookies(reply).some(line => line.startsWith(sessionCookie)), 'and none is taken away')
+      for (const cookie of [`${planted}; ${userCookie}`, `${userCookie}; ${planted}`]) {
+        const { firstItem, response } = await identifyList(site.server.url, cookie)
+        assert.equal(firstItem, 'mine', cookie)
+        assert.ok(!getSetCookies(response).some(line => line.startsWith(SESSION_COOKIE_NAME)), 'and none is taken away')
       }
     }
-    const theirs = named(other.cookies.get(sessionCookie))
-    for (const cookie of [`${theirs}; ${my}`, `${my}; ${theirs}`]) {
-      assert.equal((await listOf(site.server.url, cookie)).is, undefined, 'of two people, neither')
+    const otherCookie = toCookie(other.cookies.get(SESSION_COOKIE_NAME))
+    for (const cookie of [`${otherCookie}; ${userCookie}`, `${userCookie}; ${otherCookie}`]) {
+      assert.equal((await identifyList(site.server.url, cookie)).firstItem, undefined, 'of two people, neither')
     }
   })
 
-  test('that are not ours to judge are left alone', ownProcess, async t => {
+  test('that are not ours to judge are left alone', needsOwnProcess, async t => {
     const otherSecret = 'the secret of another carrinho 1'
     for (const SESSION_SECRET of [otherSecret, secret]) {
-      const database = await freshDatabase(t, 'sqlite')
-      const second = await startServer(t, { ...database.env, SESSION_SECRET })
+      const database = await createTestDatabase(t, 'sqlite')
+      const otherServer = await startServer(t, { ...database.env, SESSION_SECRET })
       const client = await signedIn(t, site.server)
       await client.addItem()
       const before = new Map(client.cookies)
-      client.moveTo(second)
+      client.moveTo(otherServer)
       for (const path of ['/', '/login', '/carrinho/', '/nowhere', '/servidor']) {
-        const lines = setCookies(await client.get(path))
-        assert.ok(!lines.some(line => line.startsWith(`${sessionCookie}=`)), `${path}: ${lines}`)
+        const lines = getSetCookies(await client.get(path))
+        assert.ok(!lines.some(line => line.startsWith(`${SESSION_COOKIE_NAME}=`)), `${path}: ${lines}`)
         if (SESSION_SECRET === otherSecret)
           assert.ok(!lines.some(line => line.includes('Max-Age=0')), `${path}: ${lines}`)
       }
       client.moveTo(site.server)
-      assert.equal(client.cookies.get(sessionCookie), before.get(sessionCookie))
+      assert.equal(client.cookies.get(SESSION_COOKIE_NAME), before.get(SESSION_COOKIE_NAME))
       assert.ok(await client.isSignedIn())
       if (SESSION_SECRET === otherSecret) assert.match(client.page, /class="note/, 'its message was kept, too')
     }
@@ -175,34 +183,38 @@ describe('cookies', () => {
   test('of the release before go on, behind TLS under the new name as well', async t => {
     const client = await signedInOverTls(t, site.server)
     await client.addItem({ tipo: 'mine' })
-    const now = client.cookies.get(`__Host-${sessionCookie}`) ?? ''
-    const old = cookieOfBefore(now)
+    const currentCookie = client.cookies.get(`__Host-${SESSION_COOKIE_NAME}`) ?? ''
+    const legacyCookie = toLegacyCookie(currentCookie)
     client.cookies.clear()
-    client.cookies.set(sessionCookie, old)
-    const reply = await client.get('/carrinho/')
-    assert.equal(reply.status, 200)
-    assert.equal(client.cookies.get(`__Host-${sessionCookie}`), now)
-    assert.equal(client.cookies.get(sessionCookie), old, 'a server of before still finds its own')
-    assert.match(setCookies(reply).find(line => line.includes(sessionCookie)) ?? '', /Max-Age=51\d{5}/)
+    client.cookies.set(SESSION_COOKIE_NAME, legacyCookie)
+    const response = await client.get('/carrinho/')
+    assert.equal(response.status, 200)
+    assert.equal(client.cookies.get(`__Host-${SESSION_COOKIE_NAME}`), currentCookie)
+    assert.equal(client.cookies.get(SESSION_COOKIE_NAME), legacyCookie, 'a server of before still finds its own')
+    assert.match(getSetCookies(response).find(line => line.includes(SESSION_COOKIE_NAME)) ?? '', /Max-Age=51\d{5}/)
     await client.logout()
-    assert.ok(![...client.cookies.keys()].some(name => name.includes(sessionCookie)), 'logging out takes both')
-    client.cookies.set(sessionCookie, old)
+    assert.ok(![...client.cookies.keys()].some(name => name.includes(SESSION_COOKIE_NAME)), 'logging out takes both')
+    client.cookies.set(SESSION_COOKIE_NAME, legacyCookie)
     assert.equal(await client.isSignedIn(), false)
 
     const plain = await signedIn(t, site.server)
-    plain.cookies.set(sessionCookie, cookieOfBefore(plain.cookies.get(sessionCookie) ?? ''))
-    const answer = await plain.get('/carrinho/')
-    assert.equal(answer.status, 200)
-    assert.ok(!setCookies(answer).some(line => line.startsWith(sessionCookie)), 'which a server of before would refuse')
+    plain.cookies.set(SESSION_COOKIE_NAME, toLegacyCookie(plain.cookies.get(SESSION_COOKIE_NAME) ?? ''))
+    const plainResponse = await plain.get('/carrinho/')
+    assert.equal(plainResponse.status, 200)
+    assert.ok(
+      !getSetCookies(plainResponse).some(line => line.startsWith(SESSION_COOKIE_NAME)),
+      'which a server of before would refuse'
+    )
   })
 
   test('and forms of the release before are still good', async t => {
-    const maker = Tokens({ hmacKey: createHash('sha256').update(`csrf ${secret}`).digest('base64url') })
+    const legacyTokens = Tokens({ hmacKey: createHash('sha256').update(`csrf ${secret}`).digest('base64url') })
     for (const client of [await signedIn(t, site.server), await signedInOverTls(t, site.server)]) {
-      const cookie = client.cookies.get(sessionCookie) ?? client.cookies.get(`__Host-${sessionCookie}`) ?? ''
+      const cookie =
+        client.cookies.get(SESSION_COOKIE_NAME) ?? client.cookies.get(`__Host-${SESSION_COOKIE_NAME}`) ?? ''
       const id = cookie.replace(/~[\w-]{43}/, '')
-      const formSecret = maker.secretSync()
-      const csrf_token = maker.create(`${formSecret}.${createHash('sha256').update(id).digest('base64url')}`)
+      const formSecret = legacyTokens.secretSync()
+      const csrf_token = legacyTokens.create(`${formSecret}.${createHash('sha256').update(id).digest('base64url')}`)
       assert.equal((await client.postRaw('/carrinho/', { ...item, csrf_token })).status, 403)
       client.cookies.set('carrinho_csrf', formSecret)
       assert.equal((await client.postRaw('/carrinho/', { ...item, csrf_token })).status, 303)
@@ -211,23 +223,23 @@ describe('cookies', () => {
 
   test('signed for one thing are worth nothing for another', async t => {
     const client = await signedIn(t, site.server)
-    const session = client.cookies.get(sessionCookie) ?? ''
+    const session = client.cookies.get(SESSION_COOKIE_NAME) ?? ''
     const [id, signature] = session.split('~')
     for (const flash of [
       `${id}.${signature}`,
       session,
-      `${id}.${cookieOfBefore(session).split('~')[1]}`,
+      `${id}.${toLegacyCookie(session).split('~')[1]}`,
       'a',
       '.',
       'e30.x'
     ]) {
-      const lines = setCookies(await client.get('/', { cookie: `carrinho_flash=${flash}` }))
+      const lines = getSetCookies(await client.get('/', { cookie: `carrinho_flash=${flash}` }))
       assert.ok(!lines.some(line => line.startsWith('carrinho_flash')), flash)
     }
     await client.addItem()
     const [text = '', flashSignature] = (client.cookies.get('carrinho_flash') ?? '').split('.')
     for (const forged of [`${text.slice(0, 32)}~${flashSignature}`, `${text}.${flashSignature}`]) {
-      assert.equal((await listOf(site.server.url, `${sessionCookie}=${forged}`)).is, undefined)
+      assert.equal((await identifyList(site.server.url, `${SESSION_COOKIE_NAME}=${forged}`)).firstItem, undefined)
     }
   })
 })
@@ -235,48 +247,48 @@ describe('cookies', () => {
 describe('a secret in rotation', () => {
   test(
     'verifies all that it signed, on servers that sign with either, and nothing once it is gone',
-    ownProcess,
+    needsOwnProcess,
     async t => {
-      const first = 'the old secret of these servers 1234'
-      const second = 'the new secret of these servers 5678'
-      const database = await freshDatabase(t, 'sqlite')
+      const oldSecret = 'the old secret of these servers 1234'
+      const newSecret = 'the new secret of these servers 5678'
+      const database = await createTestDatabase(t, 'sqlite')
       const start = (SESSION_SECRET: string) => startServer(t, { ...database.env, SESSION_SECRET })
       // As a rotation goes: first all verify the new one, then it signs, then the old one goes.
-      const old = await start(`${first},${second}`)
-      const rotated = await start(`${second},${first}`)
-      const later = await start(second)
+      const oldServer = await start(`${oldSecret},${newSecret}`)
+      const rotatedServer = await start(`${newSecret},${oldSecret}`)
+      const finalServer = await start(newSecret)
       for (const [from, to] of [
-        [old, rotated],
-        [rotated, old],
-        [rotated, later]
+        [oldServer, rotatedServer],
+        [rotatedServer, oldServer],
+        [rotatedServer, finalServer]
       ] as const) {
-        for (const Kind of [Client, TlsClient]) {
-          const visitor = new Kind(t, from)
-          await visitor.get('/signup')
+        for (const ClientClass of [Client, TlsClient]) {
+          const client = new ClientClass(t, from)
+          await client.get('/signup')
           const form = {
             email: `${randomBytes(6).toString('hex')}@example.org`,
             name: 'Ana',
             password: 'uma frase comprida'
           }
-          visitor.moveTo(to)
-          assert.equal((await visitor.post('/signup', form)).status, 303, 'a form of who is signed out')
-          visitor.moveTo(from)
-          assert.equal((await visitor.get('/carrinho/')).status, 200, 'a session')
-          visitor.moveTo(to)
-          assert.equal((await visitor.addItem()).status, 303, 'a form of who is signed in')
-          visitor.moveTo(from)
-          assert.match((await visitor.get('/carrinho/')).text, /class="note/, 'a message')
-          await visitor.post('/idioma', { lang: 'en', next: '/' })
-          visitor.moveTo(to)
-          assert.match((await visitor.get('/carrinho/')).text, /<html lang="en/, 'a language')
+          client.moveTo(to)
+          assert.equal((await client.post('/signup', form)).status, 303, 'a form of who is signed out')
+          client.moveTo(from)
+          assert.equal((await client.get('/carrinho/')).status, 200, 'a session')
+          client.moveTo(to)
+          assert.equal((await client.addItem()).status, 303, 'a form of who is signed in')
+          client.moveTo(from)
+          assert.match((await client.get('/carrinho/')).text, /class="note/, 'a message')
+          await client.post('/idioma', { lang: 'en', next: '/' })
+          client.moveTo(to)
+          assert.match((await client.get('/carrinho/')).text, /<html lang="en/, 'a language')
         }
       }
-      for (const Kind of [Client, TlsClient]) {
-        const client = new Kind(t, old)
+      for (const ClientClass of [Client, TlsClient]) {
+        const client = new ClientClass(t, oldServer)
         await client.signup()
         await client.get('/carrinho/')
         const { page } = client
-        client.moveTo(later)
+        client.moveTo(finalServer)
         assert.equal(await client.isSignedIn(), false)
         client.page = page
         assert.equal((await client.post('/login', { email: 'a@b', password: 'x' })).status, 403)
@@ -290,7 +302,7 @@ describe('headers of answers', () => {
 
   test(
     'tell browsers to come over TLS only, for a year, and on subdomains where that is asked for',
-    ownProcess,
+    needsOwnProcess,
     async t => {
       for (const [HSTS, expected] of [
         ['', 'max-age=31536000'],
@@ -300,7 +312,7 @@ describe('headers of answers', () => {
       ] as const) {
         const server = HSTS === '' ? site.server : await startServer(t, { ...site.database.env, HSTS })
         for (const path of ['/', '/health/live', '/nowhere', '/static/none.css']) {
-          const secure = await request(`${server.url}${path}`, { headers: overTls })
+          const secure = await request(`${server.url}${path}`, { headers: tlsHeaders })
           assert.equal(secure.headers['strict-transport-security'], expected, `${HSTS} ${path}`)
           const plain = await request(`${server.url}${path}`)
           assert.equal(plain.headers['strict-transport-security'], undefined, 'browsers ignore it there')
@@ -321,9 +333,9 @@ describe('headers of answers', () => {
     for (const client of [await signedIn(t, site.server), await signedInOverTls(t, site.server)]) {
       await client.post('/idioma', { lang: 'en', next: '/' })
       await client.get('/logout')
-      const reply = await client.post('/logout')
-      assert.equal(reply.headers['clear-site-data'], '"storage"')
-      const { text } = await client.get(String(reply.headers.location))
+      const response = await client.post('/logout')
+      assert.equal(response.headers['clear-site-data'], '"storage"')
+      const { text } = await client.get(String(response.headers.location))
       assert.match(text, /class="note/)
       assert.equal(findTags(text, 'html')[0]?.lang?.slice(0, 2), 'en')
       assert.equal((await client.get('/login')).headers['clear-site-data'], undefined)
@@ -338,9 +350,9 @@ describe('headers of answers', () => {
       assert.equal(loggedOut.status, 303)
       await client.login(client.account)
       await client.get('/conta/apagar')
-      const left = await client.post('/conta/apagar', { kept, password: client.account.password })
-      assert.equal(left.status, 303)
-      for (const { headers } of [loggedOut, left])
+      const deleted = await client.post('/conta/apagar', { kept, password: client.account.password })
+      assert.equal(deleted.status, 303)
+      for (const { headers } of [loggedOut, deleted])
         assert.equal(headers['clear-site-data'], kept === '' ? '"storage"' : undefined)
     }
   })

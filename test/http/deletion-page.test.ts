@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { accept, invite, join, signedInAs } from '../helper/invitations.ts'
-import { makeList } from '../helper/list-pages.ts'
+import { acceptInvitation, createInvitationLink, joinList, signedInAs } from '../helper/invitations.ts'
+import { createListViaForm } from '../helper/list-pages.ts'
 import { eventually, forEachEngine, sharedSite, visibleText } from '../helper.ts'
 
 forEachEngine('the page for deleting an account', engine => {
@@ -13,21 +13,21 @@ forEachEngine('the page for deleting an account', engine => {
     const eva = await signedInAs(t, site.server, 'Eva')
     const readPage = async () =>
       visibleText((await ana.get('/conta/apagar', { 'accept-language': 'en' })).text).replace(/[\u2068\u2069]/g, '')
-    const [party, own] = [await makeList(ana, 'Festa'), await makeList(ana, 'Prendas')]
+    const [party, privateList] = [await createListViaForm(ana, 'Festa'), await createListViaForm(ana, 'Prendas')]
     await ana.post('/carrinho/', { entry: 'sal\npão\n[x] leite\novos' })
     await ana.post(`/listas/${party}/`, { entry: 'bolo\nvelas' })
-    await ana.post(`/listas/${own}/`, { entry: 'livro' })
+    await ana.post(`/listas/${privateList}/`, { entry: 'livro' })
     assert.match(await readPage(), / 7 items/)
     assert.doesNotMatch(await readPage(), /new owner/)
 
     // A writer inherits before a reader who joined earlier.
-    await join(ana, eva, { role: 'reader' })
-    const first = await join(ana, rui, { role: 'writer' })
-    await accept(eva, await invite(ana, { role: 'reader' }, `/listas/${party}`))
+    await joinList(ana, eva, { role: 'reader' })
+    const first = await joinList(ana, rui, { role: 'writer' })
+    await acceptInvitation(eva, await createInvitationLink(ana, { role: 'reader' }, `/listas/${party}`))
     // Neither a guest link nor membership of another list changes the count.
-    await invite(ana, { guest: '1' }, `/listas/${own}`)
+    await createInvitationLink(ana, { guest: '1' }, `/listas/${privateList}`)
     await rui.addItem()
-    await join(rui, ana)
+    await joinList(rui, ana)
     const page = await readPage()
     assert.match(page, / 1 item,/)
     assert.match(page, /new owner: “My list” goes to Rui\. “Festa” goes to Eva\./)

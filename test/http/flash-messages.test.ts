@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { readForms } from '../../lab/workload/forms.ts'
-import { createSigner, keysFor } from '../../src/http/request/cookies.ts'
+import { parseForms } from '../../lab/workload/forms.ts'
+import { createSigner, deriveSigningKeys } from '../../src/http/request/cookies.ts'
 import type { Flash } from '../../src/http/response/respond.ts'
 import { findTags, sharedSite, signedIn } from '../helper.ts'
 
@@ -10,7 +10,7 @@ const site = sharedSite('sqlite', { SESSION_SECRET })
 
 const sign = (flash: Flash): string => {
   const text = Buffer.from(JSON.stringify(flash)).toString('base64url')
-  return `${text}.${createSigner(keysFor('flash', [SESSION_SECRET])).sign(text)}`
+  return `${text}.${createSigner(deriveSigningKeys('flash', [SESSION_SECRET])).sign(text)}`
 }
 
 test('a message may have another button beside the one that undoes, and each works without scripts', async t => {
@@ -23,15 +23,15 @@ test('a message may have another button beside the one that undoes, and each wor
   const { text } = await ana.get('/carrinho/')
   const region = text.slice(text.indexOf('<toast-region'), text.indexOf('</toast-region>'))
   // With scripts they are forms of their own, as the list's script takes the buttons out of the form of its rows.
-  const [more, back] = readForms(region, true)
-  assert.ok(more && back)
-  assert.deepEqual([more.action, back.action], ['/carrinho/quantidade', '/carrinho/anular'])
-  const pressed = more.press({}, more.buttons[0])
-  assert.equal((await ana.postRaw(pressed.path, pressed.form as Record<string, string>)).status, 303)
+  const [actionForm, undoForm] = parseForms(region, true)
+  assert.ok(actionForm && undoForm)
+  assert.deepEqual([actionForm.action, undoForm.action], ['/carrinho/quantidade', '/carrinho/anular'])
+  const submission = actionForm.buildSubmission({}, actionForm.buttons[0])
+  assert.equal((await ana.postRaw(submission.path, submission.form as Record<string, string>)).status, 303)
   assert.equal((await ana.items())[0]?.quantidade, 3)
-  const alone = findTags(region, 'button').map(({ form, formaction }) => [form, formaction])
+  const withoutScripts = findTags(region, 'button').map(({ form, formaction }) => [form, formaction])
   assert.deepEqual(
-    alone,
+    withoutScripts,
     ['/carrinho/', '/carrinho/quantidade', '/carrinho/anular'].map(path => ['items', path]),
     'without scripts they send the boxes of the rows, too, and the Enter key in these presses none of them'
   )

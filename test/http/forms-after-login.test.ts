@@ -1,23 +1,30 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { translator } from '../../src/i18n/index.ts'
-import { otherListOf, press, type Row, rowForm, rowOf, withItems } from '../helper/row-forms.ts'
+import { getTranslatorForLanguage } from '../../src/i18n/index.ts'
+import {
+  buildRowForm,
+  findItemRow,
+  getOtherListId,
+  type ItemRow,
+  signedInWithItems,
+  submitRowForm
+} from '../helper/row-forms.ts'
 import { type Client, findTags, type Scope, sharedSite, signedIn, visibleText } from '../helper.ts'
 
 describe('the rows of a list, without scripts, where one has to log in', () => {
   const site = sharedSite('sqlite')
-  const listOf = (t: Scope, ...types: string[]) => withItems(t, site, ...types)
+  const signInWithItems = (t: Scope, ...names: string[]) => signedInWithItems(t, site, ...names)
 
   test('of another list go on there after a login, with what was typed', async t => {
-    const client = await listOf(t)
+    const client = await signInWithItems(t)
     await client.get('/listas/')
     await client.post('/listas/', { name: 'Festa', operation: client.hidden('operation') ?? '' })
-    const list = await otherListOf(client)
+    const list = await getOtherListId(client)
     assert.ok(list)
     client.cookies.delete('carrinho_session')
     for (const path of ['', 'marcar', 'quantidade']) {
-      const reply = await client.post(`/listas/${list}/${path}`, { entry: 'gelado', boxes: '1' })
-      const next = new URL(String(reply.headers.location), 'http://here').searchParams.get('next')
+      const response = await client.post(`/listas/${list}/${path}`, { entry: 'gelado', boxes: '1' })
+      const next = new URL(String(response.headers.location), 'http://here').searchParams.get('next')
       assert.equal(next?.split('?')[0], `/listas/${list}/`)
       if (path === '') assert.match(String(next), /entry=gelado/)
     }
@@ -25,11 +32,11 @@ describe('the rows of a list, without scripts, where one has to log in', () => {
 
   describe('of a page whose session has ended', () => {
     /** Where the login that follows leads, and what it says. */
-    const refused = async (client: Client, path: string, form: [string, string][]) => {
+    const postWithoutSession = async (client: Client, path: string, form: [string, string][]) => {
       client.cookies.delete('carrinho_session')
-      const reply = await client.postRaw(path, form)
-      assert.equal(reply.status, 302)
-      const login = new URL(String(reply.headers.location), 'http://here')
+      const response = await client.postRaw(path, form)
+      assert.equal(response.status, 302)
+      const login = new URL(String(response.headers.location), 'http://here')
       assert.equal(login.pathname, '/login')
       const { text } = await client.get(login.pathname + login.search)
       return {
@@ -40,37 +47,37 @@ describe('the rows of a list, without scripts, where one has to log in', () => {
     }
     const logIn = async (client: Client, account: { email: string; password: string }, next: string) => {
       await client.get('/login')
-      const reply = await client.post('/login', { email: account.email, password: account.password, next })
-      assert.equal(reply.status, 303, reply.text)
-      return client.get(String(reply.headers.location))
+      const response = await client.post('/login', { email: account.email, password: account.password, next })
+      assert.equal(response.status, 303, response.text)
+      return client.get(String(response.headers.location))
     }
     /** The page's form, as it is sent by its one button. */
-    const formIn = (text: string): [string, string][] => {
+    const parsePendingForm = (text: string): [string, string][] => {
       const [form = ''] = /<form class="sheet"[\s\S]*?<\/form>/.exec(text) ?? []
       return findTags(form, 'input')
         .filter(({ type, checked }) => type === 'hidden' || checked !== undefined)
         .map(({ name = '', value = '' }) => [name, value])
     }
-    const t = translator('pt')
-    const tickedOn = async (client: Client, path: string) => {
-      const { items } = (await client.getJson(path)).json() as { items: Row[] }
+    const t = getTranslatorForLanguage('pt')
+    const getTickedNames = async (client: Client, path: string) => {
+      const { items } = (await client.getJson(path)).json() as { items: ItemRow[] }
       return items
         .filter(row => row.done)
         .map(({ tipo }) => tipo)
         .sort()
     }
     /** Leite and Pão to buy, Sal in the basket; and the form with Leite ticked and Sal no more. */
-    const halfDone = async (client: Client, path: string) => {
+    const prepareUnsavedTicks = async (client: Client, path: string) => {
       await client.get(path)
       await client.post(path, { entry: 'Leite @Lidl\nPão\n[x] Sal', operation: client.hidden('operation') ?? '' })
-      return rowForm(client, path, 'Leite')
+      return buildRowForm(client, path, 'Leite')
     }
 
     test('are shown after the login, and saved with one press, whichever button it was, with what was typed', async scope => {
       const client = await signedIn(scope, site.server)
       await client.get('/listas/')
       await client.post('/listas/', { name: 'Festa', operation: client.hidden('operation') ?? '' })
-      const other = `/listas/${await otherListOf(client)}/`
+      const other = `/listas/${await getOtherListId(client)}/`
       for (const path of ['/carrinho/', other]) {
         const buttons: [string, [string, string]?][] = [
           [path],
@@ -84,54 +91,54 @@ describe('the rows of a list, without scripts, where one has to log in', () => {
         ]
         if (path === '/carrinho/') buttons.push(['/apagar_artigo', ['id', '7']])
         for (const [action, button] of buttons) {
-          const above: [string, string][] = [['entry', '2 kg arroz & feijão']]
-          const form = [...(await halfDone(client, path)), ...above, ...(button ? [button] : [])]
-          const { next, kept, text } = await refused(client, action, form)
+          const entryField: [string, string][] = [['entry', '2 kg arroz & feijão']]
+          const form = [...(await prepareUnsavedTicks(client, path)), ...entryField, ...(button ? [button] : [])]
+          const { next, kept, text } = await postWithoutSession(client, action, form)
           assert.equal(kept, 'boxes', action)
           assert.ok(text.includes(t('login.keptBoxes')))
-          const asked = await logIn(client, client.account, next)
-          assert.equal(asked.status, 200, action)
-          const shown = visibleText(asked.text)
+          const pendingPage = await logIn(client, client.account, next)
+          assert.equal(pendingPage.status, 200, action)
+          const shown = visibleText(pendingPage.text)
           assert.ok(shown.includes(t('pending.title')) && shown.includes('Leite') && !shown.includes('Pão'), shown)
           assert.match(shown, /Sal[^.]*volta à lista/)
-          assert.deepEqual(await tickedOn(client, path), ['Sal'], 'nothing is done yet')
-          const saved = await press(client, `${path}marcar`, formIn(asked.text))
-          const back = String(saved.headers.location)
-          assert.equal(back.split('?')[0], path)
-          assert.match((await client.get(back)).text, /2 kg arroz &amp; feijão<\/textarea>/, action)
-          assert.deepEqual(await tickedOn(client, path), ['Leite'], action)
+          assert.deepEqual(await getTickedNames(client, path), ['Sal'], 'nothing is done yet')
+          const saved = await submitRowForm(client, `${path}marcar`, parsePendingForm(pendingPage.text))
+          const returnUrl = String(saved.headers.location)
+          assert.equal(returnUrl.split('?')[0], path)
+          assert.match((await client.get(returnUrl)).text, /2 kg arroz &amp; feijão<\/textarea>/, action)
+          assert.deepEqual(await getTickedNames(client, path), ['Leite'], action)
           // Asked for again there is nothing left to save.
-          assert.equal((await client.get(next)).headers.location, back)
-          const { items } = (await client.getJson(path)).json() as { items: Row[] }
+          assert.equal((await client.get(next)).headers.location, returnUrl)
+          const { items } = (await client.getJson(path)).json() as { items: ItemRow[] }
           await client.get(path)
           await client.postJson(`${path}marcar`, { done: items.map(({ id }) => id), open: [] })
-          const all = await rowForm(client, path)
-          const seen = all.find(([name]) => name === 'was')?.[1] ?? ''
-          await client.postJson(`${path}limpar`, { was: seen })
+          const fields = await buildRowForm(client, path)
+          const tickedVersions = fields.find(([name]) => name === 'was')?.[1] ?? ''
+          await client.postJson(`${path}limpar`, { was: tickedVersions })
         }
       }
     })
 
     test('are its account’s alone, and half an hour’s', async scope => {
       const client = await signedIn(scope, site.server)
-      const form = await halfDone(client, '/carrinho/?loja=Lidl')
-      const { next } = await refused(client, '/carrinho/marcar', form)
+      const form = await prepareUnsavedTicks(client, '/carrinho/?loja=Lidl')
+      const { next } = await postWithoutSession(client, '/carrinho/marcar', form)
       assert.match(next, /loja=Lidl/)
-      const stranger = await withItems(scope, site, 'Chá')
-      const { account } = stranger
-      stranger.cookies.delete('carrinho_session')
-      const elsewhere = await logIn(stranger, account, next)
-      assert.equal(elsewhere.status, 302)
-      assert.equal(elsewhere.headers.location, '/carrinho/?loja=Lidl')
+      const otherUser = await signedInWithItems(scope, site, 'Chá')
+      const { account } = otherUser
+      otherUser.cookies.delete('carrinho_session')
+      const otherUserResponse = await logIn(otherUser, account, next)
+      assert.equal(otherUserResponse.status, 302)
+      assert.equal(otherUserResponse.headers.location, '/carrinho/?loja=Lidl')
 
-      const shifted = (ms: number) => next.replace(/desde=(\d+)/, (_, at) => `desde=${Number(at) - ms}`)
-      const late = await logIn(client, client.account, shifted(31 * 60_000))
-      assert.equal(late.status, 302)
-      const { text } = await client.get(String(late.headers.location))
+      const withAge = (ms: number) => next.replace(/desde=(\d+)/, (_, at) => `desde=${Number(at) - ms}`)
+      const expired = await logIn(client, client.account, withAge(31 * 60_000))
+      assert.equal(expired.status, 302)
+      const { text } = await client.get(String(expired.headers.location))
       assert.ok(visibleText(text).includes(t('flash.keptTooOld')))
-      assert.equal((await client.get(shifted(-31 * 60_000))).status, 302)
-      assert.equal((await client.get(shifted(29 * 60_000))).status, 200)
-      for (const odd of [
+      assert.equal((await client.get(withAge(-31 * 60_000))).status, 302)
+      assert.equal((await client.get(withAge(29 * 60_000))).status, 200)
+      for (const malformedQuery of [
         '',
         '?marcar=&desde=1',
         '?marcar=x&desde=1',
@@ -139,25 +146,25 @@ describe('the rows of a list, without scripts, where one has to log in', () => {
         `?marcar=1&desde=${'9'.repeat(30)}`,
         '?marcar=1&marcar=2&desde=5'
       ]) {
-        const reply = await client.get(`/carrinho/marcados${odd}`)
-        assert.deepEqual([reply.status, reply.headers.location], [302, '/carrinho/'], odd)
+        const response = await client.get(`/carrinho/marcados${malformedQuery}`)
+        assert.deepEqual([response.status, response.headers.location], [302, '/carrinho/'], malformedQuery)
       }
       assert.equal((await client.get(`/listas/999999/marcados?marcar=1&desde=${Date.now()}`)).status, 404)
-      assert.deepEqual(await tickedOn(client, '/carrinho/'), ['Sal'])
+      assert.deepEqual(await getTickedNames(client, '/carrinho/'), ['Sal'])
     })
 
     test('are told of where they do not go along, or one is on the list no more', async scope => {
       const client = await signedIn(scope, site.server)
-      const form = await halfDone(client, '/carrinho/')
+      const form = await prepareUnsavedTicks(client, '/carrinho/')
       const ids = Array.from({ length: 1000 }, (_, n): [string, string] => ['done', String(1_000_000 + n)])
-      const tooMany = await refused(client, '/carrinho/marcar', [...form, ['entry', 'arroz'], ...ids])
+      const tooMany = await postWithoutSession(client, '/carrinho/marcar', [...form, ['entry', 'arroz'], ...ids])
       assert.equal(tooMany.kept, 'none')
       assert.ok(tooMany.text.includes(t('login.tooManyBoxes')))
       assert.equal(tooMany.next, '/carrinho/?entry=arroz')
-      const long = await refused(client, '/carrinho/marcar', [...form, ['entry', 'a'.repeat(6000)]])
+      const long = await postWithoutSession(client, '/carrinho/marcar', [...form, ['entry', 'a'.repeat(6000)]])
       assert.equal(long.kept, 'boxes')
       await client.login(client.account)
-      const salt = await rowOf(client, 'Sal')
+      const salt = await findItemRow(client, 'Sal')
       await client.get('/carrinho/')
       assert.equal((await client.postJson('/apagar_artigo', { id: salt?.id })).status, 200)
       const shown = visibleText((await client.get(long.next)).text)

@@ -5,27 +5,27 @@ import { Client, findTags, type Scope, sharedSite, signedIn, visibleText } from 
 describe('a link for guests', () => {
   const site = sharedSite('sqlite')
 
-  const make = async (owner: Client, form: Record<string, string> = {}) => {
+  const createGuestLink = async (owner: Client, form: Record<string, string> = {}) => {
     await owner.get('/carrinho/partilhar')
     return owner.post('/carrinho/partilhar', { guest: '1', operation: owner.hidden('operation') ?? '', ...form })
   }
-  const linkIn = (page: string): string => {
+  const extractLink = (page: string): string => {
     const [link] = /\/p\/[\w-]{22}\b/.exec(page) ?? []
     assert.ok(link, 'the page shows the link')
     return link
   }
   /** Ana with a list, and somebody without an account who has a link to it. */
-  const letIn = async (t: Scope, form: Record<string, string> = {}) => {
+  const setUpGuest = async (t: Scope, form: Record<string, string> = {}) => {
     const ana = await signedIn(t, site.server)
     await ana.addItem({ tipo: 'Maçãs', quantidade: 2 })
     await ana.addItem({ tipo: 'Pão', quantidade: 1, local: 'Padaria' })
-    const made = await make(ana, form)
-    assert.equal(made.status, 200, visibleText(made.text))
+    const created = await createGuestLink(ana, form)
+    assert.equal(created.status, 200, visibleText(created.text))
     const guest = new Client(t, site.server)
-    return { ana, guest, link: linkIn(made.text), made: made.text }
+    return { ana, guest, link: extractLink(created.text), createdPage: created.text }
   }
   /** The page's form as a browser sends it: its boxes, with these pressed, and what was written. */
-  const formOn = (page: string, { press = [], entry = '' }: { press?: string[]; entry?: string }) => {
+  const buildGuestForm = (page: string, { press = [], entry = '' }: { press?: string[]; entry?: string }) => {
     const inputs = findTags(page.split('<footer')[0] ?? '', 'input')
     const form = inputs
       .filter(({ type }) => type === 'hidden')
@@ -38,8 +38,8 @@ describe('a link for guests', () => {
   }
 
   test('shows the list by shop, and of people nothing, to whoever has it', async t => {
-    const { ana, guest, link, made } = await letIn(t, { role: 'reader' })
-    assert.match(made, /<svg/, 'with a code for the fridge door')
+    const { ana, guest, link, createdPage } = await setUpGuest(t, { role: 'reader' })
+    assert.match(createdPage, /<svg/, 'with a code for the fridge door')
     const page = await guest.get(link)
     assert.equal(page.status, 200)
     assert.match(visibleText(page.text), /Mercado.*Maçãs.*Padaria.*Pão/s)
@@ -53,23 +53,23 @@ describe('a link for guests', () => {
       ['/static/guest.js'],
       'no script that needs an account'
     )
-    const leads = findTags(page.text, 'a').map(({ href }) => href)
-    assert.deepEqual(leads, ['#main'], 'it leads nowhere else')
+    const links = findTags(page.text, 'a').map(({ href }) => href)
+    assert.deepEqual(links, ['#main'], 'it leads nowhere else')
   })
 
   test('refuses what a guest sends who may only see the list', async t => {
-    const { ana, guest, link } = await letIn(t, { role: 'reader' })
+    const { ana, guest, link } = await setUpGuest(t, { role: 'reader' })
     await guest.get(link)
     assert.equal(guest.hidden('was'), undefined, 'nothing to save')
-    const refused = await guest.post(link, { entry: 'sal', operation: 'a-ler' })
-    assert.equal(refused.status, 403)
-    assert.match(visibleText(refused.text), /só se pode ver/)
+    const rejected = await guest.post(link, { entry: 'sal', operation: 'a-ler' })
+    assert.equal(rejected.status, 403)
+    assert.match(visibleText(rejected.text), /só se pode ver/)
     assert.equal((await ana.items()).length, 2)
   })
 
   test('lets a guest tick and add, once for each form, which the history tells of and its members undo', async t => {
-    const { ana, guest, link } = await letIn(t)
-    const form = formOn((await guest.get(link)).text, { press: ['Maçãs'], entry: '3 ovos @Mercado' })
+    const { ana, guest, link } = await setUpGuest(t)
+    const form = buildGuestForm((await guest.get(link)).text, { press: ['Maçãs'], entry: '3 ovos @Mercado' })
     for (const _ of ['sent', 'sent again']) {
       const saved = await guest.postRaw(link, form)
       assert.equal(saved.status, 303, visibleText(saved.text))
@@ -82,37 +82,37 @@ describe('a link for guests', () => {
       '2 Maçãs',
       '3 ovos'
     ])
-    const history = async () =>
+    const getHistory = async () =>
       (
         (await ana.getJson('/carrinho/historico')).json() as {
           changes: { text: string; who: string; version: number }[]
         }
       ).changes
-    const [added, ticked, own] = await history()
-    assert.deepEqual([added?.who, ticked?.who, own?.who], ['Convidado', 'Convidado', 'Ana Sousa'])
+    const [added, ticked, byOwner] = await getHistory()
+    assert.deepEqual([added?.who, ticked?.who, byOwner?.who], ['Convidado', 'Convidado', 'Ana Sousa'])
     await ana.get('/carrinho/historico')
     const undone = await ana.post(`/carrinho/historico/${added?.version}/anular`, { operation: 'sem-ovos' })
     assert.equal(undone.status, 303)
     assert.equal((await ana.items()).length, 2)
 
-    const again = formOn((await guest.get(link)).text, { press: ['Maçãs'] })
-    assert.equal((await guest.postRaw(link, again)).status, 303)
+    const untickForm = buildGuestForm((await guest.get(link)).text, { press: ['Maçãs'] })
+    assert.equal((await guest.postRaw(link, untickForm)).status, 303)
     assert.doesNotMatch(visibleText((await guest.get(link)).text), /No cesto/, 'what was ticked can be unticked')
   })
 
   test('says at the field what cannot be added, and saves the boxes', async t => {
-    const { guest, link } = await letIn(t)
-    const refused = await guest.postRaw(
+    const { guest, link } = await setUpGuest(t)
+    const rejected = await guest.postRaw(
       link,
-      formOn((await guest.get(link)).text, { press: ['Pão'], entry: 'x'.repeat(141) })
+      buildGuestForm((await guest.get(link)).text, { press: ['Pão'], entry: 'x'.repeat(141) })
     )
-    assert.equal(refused.status, 400)
-    assert.match(refused.text, /aria-invalid="true"/)
-    assert.match(visibleText(refused.text), /No cesto.*Pão/s)
+    assert.equal(rejected.status, 400)
+    assert.match(rejected.text, /aria-invalid="true"/)
+    assert.match(visibleText(rejected.text), /No cesto.*Pão/s)
   })
 
   test('shows a long list page by page, and comes back to that which was saved', async t => {
-    const { ana, guest, link } = await letIn(t)
+    const { ana, guest, link } = await setUpGuest(t)
     for (const part of [0, 1, 2]) {
       await ana.get('/carrinho/')
       const entry = Array.from({ length: 170 }, (_, n) => `Artigo ${String.fromCharCode(97 + part)}${n}`).join('\n')
@@ -121,16 +121,16 @@ describe('a link for guests', () => {
     const first = await guest.get(link)
     const [next = ''] = findTags(first.text, 'a').flatMap(({ rel, href }) => (rel === 'next' && href ? [href] : []))
     assert.equal(next, `${link}?pagina=2`)
-    const saved = await guest.postRaw(link, formOn((await guest.get(next)).text, { press: ['Pão'] }))
+    const saved = await guest.postRaw(link, buildGuestForm((await guest.get(next)).text, { press: ['Pão'] }))
     assert.equal(saved.headers.location, next)
     assert.match(visibleText((await guest.get(next)).text), /No cesto.*Pão/s)
   })
 
   test('takes no form from another site, nor without its token', async t => {
-    const { guest, link } = await letIn(t)
-    const form = formOn((await guest.get(link)).text, { entry: 'sal' })
-    const foreign = await guest.postRaw(link, form, { origin: 'https://elsewhere.example' })
-    assert.equal(foreign.status, 403)
+    const { guest, link } = await setUpGuest(t)
+    const form = buildGuestForm((await guest.get(link)).text, { entry: 'sal' })
+    const crossSite = await guest.postRaw(link, form, { origin: 'https://elsewhere.example' })
+    assert.equal(crossSite.status, 403)
     assert.equal(
       (
         await guest.postRaw(
@@ -143,23 +143,23 @@ describe('a link for guests', () => {
   })
 
   test('ends when it is cancelled or its time is over, and says so; one that never was is not there', async t => {
-    const { ana, guest, link } = await letIn(t)
+    const { ana, guest, link } = await setUpGuest(t)
     const page = visibleText((await ana.get('/carrinho/partilhar')).text)
     assert.match(page, /Ligações abertas.*Ver, marcar e adicionar.*sem conta/s)
     const [, id = ''] = /revogar">.*?name="id" value="([\w-]+)"/s.exec(ana.page) ?? []
     await guest.get(link)
-    const late = formOn(guest.page, { entry: 'sal' })
+    const staleForm = buildGuestForm(guest.page, { entry: 'sal' })
     assert.equal((await ana.post('/carrinho/partilhar/revogar', { id })).status, 303)
     const closed = await guest.get(link)
     assert.equal(closed.status, 410)
     assert.match(visibleText(closed.text), /já não serve.*cancelada/s)
     assert.doesNotMatch(closed.text, /Maçãs/)
-    assert.equal((await guest.postRaw(link, late)).status, 410)
+    assert.equal((await guest.postRaw(link, staleForm)).status, 410)
 
-    const old = linkIn((await make(ana, { days: '7' })).text)
-    assert.equal((await guest.get(old)).status, 200)
+    const expiringLink = extractLink((await createGuestLink(ana, { days: '7' })).text)
+    assert.equal((await guest.get(expiringLink)).status, 200)
     await site.database.query('update invitations set expires_at = 1 where is_guest = 1 and revoked_at is null')
-    assert.equal((await guest.get(old)).status, 410)
+    assert.equal((await guest.get(expiringLink)).status, 410)
 
     assert.equal((await guest.get('/p/nunca-existiu')).status, 404)
     assert.equal((await guest.get(link.slice(0, -1))).status, 404, 'cut')
@@ -167,7 +167,7 @@ describe('a link for guests', () => {
   })
 
   test('is no invitation, and an invitation shows no list', async t => {
-    const { ana, link } = await letIn(t)
+    const { ana, link } = await setUpGuest(t)
     const rui = await signedIn(t, site.server)
     assert.equal((await rui.get(link.replace('/p/', '/convite/'))).status, 404)
     await ana.get('/carrinho/partilhar')
@@ -178,7 +178,7 @@ describe('a link for guests', () => {
   })
 
   test('is cancelled when somebody is taken off the list, who may have it', async t => {
-    const { ana, guest, link } = await letIn(t)
+    const { ana, guest, link } = await setUpGuest(t)
     const rui = await signedIn(t, site.server)
     await ana.get('/carrinho/partilhar')
     const invited = await ana.post('/carrinho/partilhar', { operation: 'para-o-rui' })
@@ -194,10 +194,10 @@ describe('a link for guests', () => {
   })
 
   test('is one of twenty that a list can have open, which is said at the button', async t => {
-    const { ana } = await letIn(t)
-    for (let n = 1; n < 20; n++) assert.equal((await make(ana)).status, 200)
-    const refused = await make(ana)
-    assert.equal(refused.status, 409)
-    assert.match(refused.text, /id="e-guest">Há 20 ligações abertas/)
+    const { ana } = await setUpGuest(t)
+    for (let n = 1; n < 20; n++) assert.equal((await createGuestLink(ana)).status, 200)
+    const rejected = await createGuestLink(ana)
+    assert.equal(rejected.status, 409)
+    assert.match(rejected.text, /id="e-guest">Há 20 ligações abertas/)
   })
 })

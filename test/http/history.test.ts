@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { translator } from '../../src/i18n/index.ts'
-import { ownList } from '../../src/lists/access.ts'
+import { getTranslatorForLanguage } from '../../src/i18n/index.ts'
+import { createOwnerAccess } from '../../src/lists/access.ts'
 import { Client, findTags, sharedSite, signedIn, visibleText } from '../helper.ts'
 
-interface Change {
+interface HistoryEntry {
   version: number
   kind: string
   text: string
@@ -13,60 +13,60 @@ interface Change {
   canUndo: boolean
   undoneBy: number | null
 }
-interface History {
+interface HistoryPage {
   version: number
-  changes: Change[]
+  changes: HistoryEntry[]
   older: number | null
 }
 
 describe('the history of a list', () => {
   const site = sharedSite('sqlite')
 
-  const read = async (client: Client, query = ''): Promise<History> => {
-    const reply = await client.getJson(`/carrinho/historico${query}`)
-    assert.equal(reply.status, 200, reply.text)
-    return reply.json() as History
+  const getHistory = async (client: Client, query = ''): Promise<HistoryPage> => {
+    const response = await client.getJson(`/carrinho/historico${query}`)
+    assert.equal(response.status, 200, response.text)
+    return response.json() as HistoryPage
   }
-  const texts = async (client: Client) => (await read(client)).changes.map(({ text }) => text)
-  const names = async (client: Client) => (await client.items()).map(({ tipo }) => tipo).sort()
-  const press = async (client: Client, path: string) => {
+  const getTexts = async (client: Client) => (await getHistory(client)).changes.map(({ text }) => text)
+  const getItemNames = async (client: Client) => (await client.items()).map(({ tipo }) => tipo).sort()
+  const submitAction = async (client: Client, path: string) => {
     await client.get('/carrinho/historico')
     return client.post(`/carrinho/historico/${path}`, { operation: client.hidden('operation') ?? '' })
   }
   /** Rules as other pages use them. */
-  const rules = async (t: { after(done: () => Promise<unknown>): void }) => {
+  const openItemService = async (t: { after(cleanup: () => Promise<unknown>): void }) => {
     const { openStore } = await import('../../src/open-store.ts')
-    const { readDatabaseConfig } = await import('../../src/config/config.ts')
-    const { noEvents } = await import('../../src/store/events.ts')
-    const { cartRules } = await import('../../src/lists/items/service.ts')
-    const store = await openStore(readDatabaseConfig(site.database.env), noEvents)
+    const { readAdminCommandConfig } = await import('../../src/config/config.ts')
+    const { NOOP_STORE_EVENTS } = await import('../../src/store/events.ts')
+    const { createItemService } = await import('../../src/lists/items/service.ts')
+    const store = await openStore(readAdminCommandConfig(site.database.env), NOOP_STORE_EVENTS)
     t.after(() => store.dialect.close(0))
-    return { carts: cartRules(store), begin: () => store.begin() }
+    return { itemService: createItemService(store), createSession: () => store.createSession() }
   }
-  const idOf = async (client: { account: { email: string } }) => {
+  const getAccountId = async (client: { account: { email: string } }) => {
     const [row] = await site.database.query(`select id_cliente from clientes where email = '${client.account.email}'`)
     return Number(row?.id_cliente)
   }
 
   test('says in words who did what and when, the latest first', async t => {
     const client = await signedIn(t, site.server)
-    const where = ownList(await idOf(client))
+    const listRef = createOwnerAccess(await getAccountId(client))
     await client.addItem({ tipo: 'Laranjas', quantidade: 2, local: 'Mercado' })
     await client.addItem({ tipo: 'Pão', quantidade: 1, local: 'Padaria' })
     const ids = new Map((await client.items()).map(({ tipo, id }) => [tipo, Number(id)]))
     const [oranges, bread] = [ids.get('Laranjas') ?? 0, ids.get('Pão') ?? 0]
-    const { carts, begin } = await rules(t)
-    await carts.tick(begin(), where, { done: [bread] })
-    await carts.adjust(begin(), where, oranges, 1000)
-    await carts.edit(begin(), where, oranges, {
+    const { itemService, createSession } = await openItemService(t)
+    await itemService.tick(createSession(), listRef, { done: [bread] })
+    await itemService.adjust(createSession(), listRef, oranges, 1000)
+    await itemService.edit(createSession(), listRef, oranges, {
       type: { value: 'Laranjas doces' },
       shop: { value: 'Praça' },
       unit: { value: 'kg' }
     })
-    await carts.tick(begin(), where, { open: [bread] })
-    await carts.tick(begin(), where, { open: [bread] })
-    await carts.removeItems(begin(), where, [bread])
-    const { version, changes } = await read(client)
+    await itemService.tick(createSession(), listRef, { open: [bread] })
+    await itemService.tick(createSession(), listRef, { open: [bread] })
+    await itemService.removeItems(createSession(), listRef, [bread])
+    const { version, changes } = await getHistory(client)
     assert.equal(version, 8)
     assert.deepEqual(
       changes.map(({ text }) => text),
@@ -93,9 +93,12 @@ describe('the history of a list', () => {
       ['en', 'Put “Pão” in the basket.'],
       ['es', 'Puso en la cesta «Pão».']
     ] as const) {
-      const reply = await client.get('/carrinho/historico', { 'accept-language': language, accept: 'application/json' })
+      const response = await client.get('/carrinho/historico', {
+        'accept-language': language,
+        accept: 'application/json'
+      })
       assert.ok(
-        (reply.json() as History).changes.some(({ text }) => text === expected),
+        (response.json() as HistoryPage).changes.some(({ text }) => text === expected),
         language
       )
     }
@@ -103,15 +106,15 @@ describe('the history of a list', () => {
 
   test('tells people of ticks in a row in one line, whose undo takes back all of them, and not of what changed nothing', async t => {
     const client = await signedIn(t, site.server)
-    const where = ownList(await idOf(client))
-    const { carts, begin } = await rules(t)
+    const listRef = createOwnerAccess(await getAccountId(client))
+    const { itemService, createSession } = await openItemService(t)
     for (const tipo of ['Arroz', 'Leite', 'Pão', 'Sal']) await client.addItem({ tipo })
     const ids = (await client.items()).map(({ id }) => Number(id))
-    for (const id of ids) await carts.tick(begin(), where, { done: [id] })
-    await carts.tick(begin(), where, { done: ids })
-    const linesIn = (html: string) => html.split('<li id="c-').slice(1)
+    for (const id of ids) await itemService.tick(createSession(), listRef, { done: [id] })
+    await itemService.tick(createSession(), listRef, { done: ids })
+    const splitEntries = (html: string) => html.split('<li id="c-').slice(1)
     const { text } = await client.get('/carrinho/historico')
-    const lines = linesIn(text)
+    const lines = splitEntries(text)
     assert.equal(lines.length, 5, 'four additions, and the ticks')
     const [ticks = ''] = lines
     assert.match(visibleText(ticks), /4 artigos/)
@@ -123,9 +126,9 @@ describe('the history of a list', () => {
     assert.equal(findTags(text, 'h2').filter(({ hidden }) => hidden === undefined).length, 1, 'a heading a day')
     const form = { operation: client.hidden('operation') ?? '', from: button?.value ?? '' }
     assert.equal((await client.post('/carrinho/historico/8/anular', form)).status, 303)
-    const open = (await client.items()) as unknown as { done: boolean }[]
-    assert.ok(open.every(({ done }) => !done))
-    const [undo = '', undone = ''] = linesIn((await client.get('/carrinho/historico')).text)
+    const rows = (await client.items()) as unknown as { done: boolean }[]
+    assert.ok(rows.every(({ done }) => !done))
+    const [undo = '', undone = ''] = splitEntries((await client.get('/carrinho/historico')).text)
     assert.match(visibleText(undo), /Anulou: .*4 artigos/)
     assert.match(undone, /class="undone"/)
   })
@@ -133,22 +136,22 @@ describe('the history of a list', () => {
   test('shows the list as it was after any change, and before the first', async t => {
     const client = await signedIn(t, site.server)
     for (const tipo of ['um', 'dois', 'três']) await client.addItem({ tipo })
-    const [two] = (await client.items()).filter(({ tipo }) => tipo === 'dois')
-    await client.post('/apagar_artigo', { id: String(two?.id) })
-    const at = async (version: number) => {
-      const reply = await client.getJson(`/carrinho/historico/${version}`)
-      assert.equal(reply.status, 200, String(version))
-      return (reply.json() as { items: { type: string }[] }).items.map(({ type }) => type).sort()
+    const [item] = (await client.items()).filter(({ tipo }) => tipo === 'dois')
+    await client.post('/apagar_artigo', { id: String(item?.id) })
+    const getNamesAt = async (version: number) => {
+      const response = await client.getJson(`/carrinho/historico/${version}`)
+      assert.equal(response.status, 200, String(version))
+      return (response.json() as { items: { type: string }[] }).items.map(({ type }) => type).sort()
     }
-    assert.deepEqual(await at(0), [])
-    assert.deepEqual(await at(1), ['um'])
-    assert.deepEqual(await at(3), ['dois', 'três', 'um'])
-    assert.deepEqual(await at(4), ['três', 'um'])
+    assert.deepEqual(await getNamesAt(0), [])
+    assert.deepEqual(await getNamesAt(1), ['um'])
+    assert.deepEqual(await getNamesAt(3), ['dois', 'três', 'um'])
+    assert.deepEqual(await getNamesAt(4), ['três', 'um'])
     const page = await client.get('/carrinho/historico/2')
     assert.match(visibleText(page.text), /dois.*um/)
     assert.ok(findTags(page.text, 'form').some(({ action }) => action === '/carrinho/historico/2/repor'))
-    const now = await client.get('/carrinho/historico/4')
-    assert.ok(!findTags(now.text, 'form').some(({ action }) => action?.endsWith('/repor')))
+    const currentPage = await client.get('/carrinho/historico/4')
+    assert.ok(!findTags(currentPage.text, 'form').some(({ action }) => action?.endsWith('/repor')))
     for (const version of ['5', '999999999', '-1', 'x', '1.5']) {
       assert.equal((await client.get(`/carrinho/historico/${version}`)).status, 404, version)
     }
@@ -157,41 +160,41 @@ describe('the history of a list', () => {
   test('takes one change back, says so, and takes that back as well', async t => {
     const client = await signedIn(t, site.server)
     for (const tipo of ['fica', 'sai']) await client.addItem({ tipo })
-    assert.equal((await press(client, '2/anular')).status, 303)
-    assert.deepEqual(await names(client), ['fica'])
-    let { changes } = await read(client)
+    assert.equal((await submitAction(client, '2/anular')).status, 303)
+    assert.deepEqual(await getItemNames(client), ['fica'])
+    let { changes } = await getHistory(client)
     assert.match(changes[0]?.text ?? '', /^Anulou: .*«sai/)
     assert.deepEqual([changes[1]?.undoneBy, changes[1]?.canUndo], [3, false])
-    const again = await press(client, '2/anular')
-    assert.equal(again.headers.location, '/carrinho/historico')
+    const secondUndo = await submitAction(client, '2/anular')
+    assert.equal(secondUndo.headers.location, '/carrinho/historico')
     assert.match(visibleText((await client.get('/carrinho/historico')).text), /já tinha sido anulada/)
-    assert.equal((await press(client, '3/anular')).status, 303)
-    assert.deepEqual(await names(client), ['fica', 'sai'])
-    changes = (await read(client)).changes
+    assert.equal((await submitAction(client, '3/anular')).status, 303)
+    assert.deepEqual(await getItemNames(client), ['fica', 'sai'])
+    changes = (await getHistory(client)).changes
     assert.equal(changes.find(({ version }) => version === 2)?.canUndo, true)
     assert.equal(changes[0]?.text, 'Outra vez: Adicionou «sai (5)».')
-    assert.equal((await press(client, '4/anular')).status, 303)
-    assert.equal((await read(client)).changes[0]?.text, 'Anulou: Adicionou «sai (5)».')
+    assert.equal((await submitAction(client, '4/anular')).status, 303)
+    assert.equal((await getHistory(client)).changes[0]?.text, 'Anulou: Adicionou «sai (5)».')
   })
 
   test('a change that something was built on later, or that is too old, stays, and the page says why', async t => {
     const client = await signedIn(t, site.server)
     await client.addItem({ tipo: 'leite' })
     const [milk] = await client.items()
-    const where = ownList(await idOf(client))
-    const { carts, begin } = await rules(t)
-    await carts.edit(begin(), where, Number(milk?.id), { shop: { value: 'um' } })
-    await carts.edit(begin(), where, Number(milk?.id), { shop: { value: 'dois' } })
-    await press(client, '2/anular')
+    const listRef = createOwnerAccess(await getAccountId(client))
+    const { itemService, createSession } = await openItemService(t)
+    await itemService.edit(createSession(), listRef, Number(milk?.id), { shop: { value: 'um' } })
+    await itemService.edit(createSession(), listRef, Number(milk?.id), { shop: { value: 'dois' } })
+    await submitAction(client, '2/anular')
     assert.match(
       visibleText((await client.get('/carrinho/historico')).text),
       /Nada foi anulado: o artigo foi alterado outra vez/
     )
-    const [list] = await site.database.query(`select id from lists where first_of = ${where.ownerId}`)
+    const [list] = await site.database.query(`select id from lists where first_of = ${listRef.ownerId}`)
     const monthAgo = Date.now() - 31 * 24 * 60 * 60_000
     await site.database.query(`update changes set at = ${monthAgo} where list_id = ${list?.id} and version = 3`)
-    assert.equal((await read(client)).changes[0]?.canUndo, false)
-    await press(client, '3/anular')
+    assert.equal((await getHistory(client)).changes[0]?.canUndo, false)
+    await submitAction(client, '3/anular')
     assert.match(visibleText((await client.get('/carrinho/historico')).text), /mais de 30 dias/)
     assert.equal((await client.items())[0]?.local, 'dois')
   })
@@ -199,34 +202,38 @@ describe('the history of a list', () => {
   test('makes the list as it was after a change, once, and takes that back', async t => {
     const client = await signedIn(t, site.server)
     for (const tipo of ['um', 'dois', 'três']) await client.addItem({ tipo })
-    const [one] = (await client.items()).filter(({ tipo }) => tipo === 'um')
-    await client.post('/apagar_artigo', { id: String(one?.id) })
+    const [item] = (await client.items()).filter(({ tipo }) => tipo === 'um')
+    await client.post('/apagar_artigo', { id: String(item?.id) })
     await client.get('/carrinho/historico/2')
     const operation = client.hidden('operation') ?? ''
-    for (let sent = 0; sent < 2; sent++) {
+    for (let attempt = 0; attempt < 2; attempt++) {
       assert.equal((await client.post('/carrinho/historico/2/repor', { operation })).status, 303)
     }
-    assert.deepEqual(await names(client), ['dois', 'um'])
-    const [latest] = await texts(client)
-    assert.equal(latest, translator('pt')('history.restoredVersion'))
-    assert.equal((await read(client)).version, 5, 'sent twice, done once')
-    assert.equal((await press(client, '5/anular')).status, 303)
-    assert.deepEqual(await names(client), ['dois', 'três'])
+    assert.deepEqual(await getItemNames(client), ['dois', 'um'])
+    const [latest] = await getTexts(client)
+    assert.equal(latest, getTranslatorForLanguage('pt')('history.restoredVersion'))
+    assert.equal((await getHistory(client)).version, 5, 'sent twice, done once')
+    assert.equal((await submitAction(client, '5/anular')).status, 303)
+    assert.deepEqual(await getItemNames(client), ['dois', 'três'])
   })
 
   test('comes a page at a time, and names what is gone since', async t => {
     const client = await signedIn(t, site.server)
     await client.addItem({ tipo: 'Sal', quantidade: 1 })
     const [salt] = await client.items()
-    const where = ownList(await idOf(client))
-    const { carts, begin } = await rules(t)
+    const listRef = createOwnerAccess(await getAccountId(client))
+    const { itemService, createSession } = await openItemService(t)
     for (let n = 0; n < 60; n++) {
-      await carts.tick(begin(), where, n % 2 === 0 ? { done: [Number(salt?.id)] } : { open: [Number(salt?.id)] })
+      await itemService.tick(
+        createSession(),
+        listRef,
+        n % 2 === 0 ? { done: [Number(salt?.id)] } : { open: [Number(salt?.id)] }
+      )
     }
-    await carts.removeItems(begin(), where, [Number(salt?.id)])
-    const first = await read(client)
+    await itemService.removeItems(createSession(), listRef, [Number(salt?.id)])
+    const first = await getHistory(client)
     assert.equal(first.changes.length, 50)
-    const second = await read(client, `?antes=${first.older}`)
+    const second = await getHistory(client, `?antes=${first.older}`)
     assert.equal(second.changes.length, 12)
     assert.equal(second.older, null)
     for (const { text } of [...first.changes, ...second.changes]) assert.match(text, /«Sal»/)
@@ -238,12 +245,12 @@ describe('the history of a list', () => {
     const other = await signedIn(t, site.server)
     await other.addItem({ tipo: 'segredo' })
     const client = await signedIn(t, site.server)
-    assert.deepEqual((await read(client)).changes, [])
+    assert.deepEqual((await getHistory(client)).changes, [])
     for (const path of ['1/anular', '0/anular', '99/anular', '7/repor', 'x/anular', '-1/repor']) {
-      assert.equal((await press(client, path)).status, 404, path)
+      assert.equal((await submitAction(client, path)).status, 404, path)
     }
     assert.equal((await other.items()).length, 1)
-    const visitor = new Client(t, site.server)
-    assert.match((await visitor.get('/carrinho/historico')).headers.location ?? '', /^\/login\?next=/)
+    const anonymous = new Client(t, site.server)
+    assert.match((await anonymous.get('/carrinho/historico')).headers.location ?? '', /^\/login\?next=/)
   })
 })

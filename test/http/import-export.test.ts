@@ -2,38 +2,38 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, test } from 'node:test'
-import type { ReadFile } from '../../src/lists/import-export/types.ts'
+import type { ParsedFile } from '../../src/lists/import-export/types.ts'
 import {
+  buildMultipartForm,
   type Client,
-  formWith,
-  type Reply,
-  root,
-  type SentFile,
-  sessionCookie,
+  REPO_ROOT,
+  SESSION_COOKIE_NAME,
   sharedSite,
   signedIn,
+  type TestResponse,
+  type UploadedFile,
   visibleText
 } from '../helper.ts'
 
-const PAGE = '/listas/importar'
+const IMPORT_PATH = '/listas/importar'
 
-interface Sent {
+interface ImportForm {
   text?: string
-  file?: Omit<SentFile, 'field'>
+  file?: Omit<UploadedFile, 'field'>
   name?: string
   do?: string
 }
 
 /** The page's own form, sent as a browser without scripts does. */
-async function send(client: Client, { file, ...fields }: Sent, headers: Record<string, string> = {}) {
-  await client.get(PAGE)
+async function submitImport(client: Client, { file, ...fields }: ImportForm, headers: Record<string, string> = {}) {
+  await client.get(IMPORT_PATH)
   const hidden = { csrf_token: client.csrf() ?? '', operation: client.hidden('operation') ?? '' }
   const files = [{ ...(file ?? { bytes: Buffer.alloc(0), name: '' }), field: 'file' }]
-  const { type, body } = formWith({ ...hidden, do: 'look', ...fields }, files)
-  return client.send('POST', PAGE, { headers: { 'content-type': type, ...headers }, body })
+  const { type, body } = buildMultipartForm({ ...hidden, do: 'look', ...fields }, files)
+  return client.send('POST', IMPORT_PATH, { headers: { 'content-type': type, ...headers }, body })
 }
 
-const namesOn = async (client: Client) =>
+const getListNames = async (client: Client) =>
   ((await client.getJson('/listas/')).json() as { lists: { name: string; isFirst: boolean }[] }).lists
     .filter(({ isFirst }) => !isFirst)
     .map(({ name }) => name)
@@ -44,47 +44,48 @@ describe('lists as files', () => {
   test('what was pasted is shown first, then made with one press, and taken back with another', async t => {
     const client = await signedIn(t, site.server)
     const text = '2 kg batatas\r\n[x] leite\r\n<b>pão</b>'
-    const preview = await send(client, { text })
+    const preview = await submitImport(client, { text })
     assert.equal(preview.status, 200, visibleText(preview.text))
-    const seen = visibleText(preview.text)
-    for (const one of ['batatas', '2 kg', 'leite', '<b>pão</b>']) assert.ok(seen.includes(one), one)
-    assert.deepEqual(await namesOn(client), [], 'nothing was made')
+    const previewText = visibleText(preview.text)
+    for (const expected of ['batatas', '2 kg', 'leite', '<b>pão</b>'])
+      assert.ok(previewText.includes(expected), expected)
+    assert.deepEqual(await getListNames(client), [], 'nothing was made')
 
-    const made = await send(client, { text, name: 'Casa', do: 'import' })
-    assert.equal(made.status, 303, visibleText(made.text))
-    const list = await client.get(made.headers.location ?? '')
+    const imported = await submitImport(client, { text, name: 'Casa', do: 'import' })
+    assert.equal(imported.status, 303, visibleText(imported.text))
+    const list = await client.get(imported.headers.location ?? '')
     assert.match(list.text, /batatas[\s\S]*leite/)
-    assert.deepEqual(await namesOn(client), ['Casa'])
+    assert.deepEqual(await getListNames(client), ['Casa'])
     const [, undo = ''] = /action="(\/listas\/importar\/\d+\/anular)"/.exec(list.text) ?? []
     const undone = await client.post(undo, { version: '1', operation: client.hidden('operation') ?? '' })
     assert.equal(undone.status, 303, visibleText(undone.text))
-    assert.deepEqual(await namesOn(client), [])
+    assert.deepEqual(await getListNames(client), [])
   })
 
   test('a long text is imported whole', async t => {
     const client = await signedIn(t, site.server)
     const text = Array.from({ length: 400 }, (_, n) => `2 kg batatas ${n}.\n  > ${'novas '.repeat(30)}`).join('\n')
-    const made = await send(client, { text, name: 'Casa', do: 'import' })
-    const list = await client.get(made.headers.location ?? '')
+    const imported = await submitImport(client, { text, name: 'Casa', do: 'import' })
+    const list = await client.get(imported.headers.location ?? '')
     assert.equal(list.text.match(/data-item=/g)?.length, 400)
   })
 
   test('each sheet of a workbook is a list, also after its text was on the page', async t => {
     const client = await signedIn(t, site.server)
-    const bytes = readFileSync(join(root, 'test/unit/formats/files/workbook.xlsx'))
-    const preview = await send(client, { file: { bytes, name: 'compras.xlsx' } })
+    const bytes = readFileSync(join(REPO_ROOT, 'test/unit/formats/files/workbook.xlsx'))
+    const preview = await submitImport(client, { file: { bytes, name: 'compras.xlsx' } })
     const [, text = ''] = /<textarea[^>]*name="text"[^>]*>([^<]*)</.exec(preview.text) ?? []
     assert.match(text, /Laranjas[\s\S]*Festa[\s\S]*Balões/)
-    const made = await send(client, { text: text.replaceAll('&quot;', '"'), do: 'import' })
-    assert.equal(made.status, 303, visibleText(made.text))
-    assert.deepEqual(await namesOn(client), ['Compras de sábado', 'Festa'])
+    const imported = await submitImport(client, { text: text.replaceAll('&quot;', '"'), do: 'import' })
+    assert.equal(imported.status, 303, visibleText(imported.text))
+    assert.deepEqual(await getListNames(client), ['Compras de sábado', 'Festa'])
   })
 
   test('a heading is a shop if the account knows one of that name', async t => {
     const client = await signedIn(t, site.server)
     await client.addItem({ tipo: 'Bifes', local: 'Talho' })
     const text = 'Talho\n- frango\n\nLegumes\n- cenouras'
-    const { lists } = (await send(client, { text }, { accept: 'application/json' })).json() as ReadFile
+    const { lists } = (await submitImport(client, { text }, { accept: 'application/json' })).json() as ParsedFile
     assert.deepEqual(
       lists[0]?.items.map(({ shop, note }) => [shop, note]),
       [
@@ -96,15 +97,20 @@ describe('lists as files', () => {
 
   test('a file is called as what is in it, and comes once however often its form is sent', async t => {
     const client = await signedIn(t, site.server)
-    await client.get(PAGE)
+    await client.get(IMPORT_PATH)
     const hidden = { csrf_token: client.csrf() ?? '', operation: client.hidden('operation') ?? '' }
     const csv = Buffer.from('Artigo;Quantidade;Loja\r\nOvos;12;Mercado\r\nSal;1;\r\n')
-    const sent = formWith({ ...hidden, do: 'import' }, [{ bytes: csv, name: 'Festa_da_Ana.csv', field: 'file' }])
+    const multipart = buildMultipartForm({ ...hidden, do: 'import' }, [
+      { bytes: csv, name: 'Festa_da_Ana.csv', field: 'file' }
+    ])
     for (let n = 0; n < 2; n++) {
-      const reply = await client.send('POST', PAGE, { headers: { 'content-type': sent.type }, body: sent.body })
-      assert.equal(reply.status, 303, visibleText(reply.text))
+      const response = await client.send('POST', IMPORT_PATH, {
+        headers: { 'content-type': multipart.type },
+        body: multipart.body
+      })
+      assert.equal(response.status, 303, visibleText(response.text))
     }
-    assert.deepEqual(await namesOn(client), ['Festa da Ana'])
+    assert.deepEqual(await getListNames(client), ['Festa da Ana'])
   })
 
   test('lists leave as files of three kinds, and come back the same', async t => {
@@ -115,67 +121,67 @@ describe('lists as files', () => {
       const file = await client.get(`/carrinho/ficheiro.${type}`)
       assert.equal(file.status, 200)
       assert.match(file.headers['content-disposition'] ?? '', new RegExp(`^attachment; filename="carrinho.${type}"`))
-      const made = await send(other, { file: { bytes: file.body, name: `${type}.${type}` }, do: 'import' })
-      assert.equal(made.status, 303, visibleText(made.text))
-      const again = await other.get(`${made.headers.location}ficheiro.json`)
+      const imported = await submitImport(other, { file: { bytes: file.body, name: `${type}.${type}` }, do: 'import' })
+      assert.equal(imported.status, 303, visibleText(imported.text))
+      const reexported = await other.get(`${imported.headers.location}ficheiro.json`)
       const original = await client.get('/carrinho/ficheiro.json')
-      assert.deepEqual(again.json(), original.json(), type)
+      assert.deepEqual(reexported.json(), original.json(), type)
     }
-    const all = await other.get('/listas/ficheiro.json')
-    const back = await send(client, { file: { bytes: all.body, name: 'todas.json' }, do: 'import' })
-    assert.equal(back.headers.location, '/listas/')
+    const allLists = await other.get('/listas/ficheiro.json')
+    const reimported = await submitImport(client, { file: { bytes: allLists.body, name: 'todas.json' }, do: 'import' })
+    assert.equal(reimported.headers.location, '/listas/')
     assert.equal((await client.get('/carrinho/ficheiro.exe')).status, 404)
   })
 
   test('what will not do is told in words, and what was typed is still there', async t => {
     const client = await signedIn(t, site.server)
-    const nothing = await send(client, {})
-    assert.equal(nothing.status, 400)
-    assert.match(visibleText(nothing.text), /Cole o texto de uma lista/)
-    const picture = await send(client, {
+    const empty = await submitImport(client, {})
+    assert.equal(empty.status, 400)
+    assert.match(visibleText(empty.text), /Cole o texto de uma lista/)
+    const picture = await submitImport(client, {
       file: { bytes: Buffer.from('89504e470d0a1a0a0000000d49484452', 'hex'), name: 'a.png' }
     })
     assert.equal(picture.status, 400, visibleText(picture.text))
-    const longName = await send(client, { text: 'leite', name: 'x'.repeat(81), do: 'import' })
+    const longName = await submitImport(client, { text: 'leite', name: 'x'.repeat(81), do: 'import' })
     assert.equal(longName.status, 400)
     assert.match(longName.text, /<textarea[^>]*>\s*leite<\/textarea>/)
-    const tooLarge = await send(client, { text: 'x'.repeat(11_000_000) })
+    const tooLarge = await submitImport(client, { text: 'x'.repeat(11_000_000) })
     assert.equal(tooLarge.status, 413)
     assert.match(visibleText(tooLarge.text), /cabem ficheiros até 5 MB/)
-    assert.deepEqual(await namesOn(client), [])
+    assert.deepEqual(await getListNames(client), [])
   })
 
   test('a text outlives its form and its session, and who sent a file is told to choose it again', async t => {
     const client = await signedIn(t, site.server)
     const text = '2 kg batatas\n<b>pão</b>'
-    const sent = { csrf_token: 'old', text, do: 'look', name: '', operation: 'a-key' }
+    const form = { csrf_token: 'old', text, do: 'look', name: '', operation: 'a-key' }
     const post = (fields: Record<string, string>, file: string) => {
       const files = [{ bytes: Buffer.from(file), name: file && 'a.txt', field: 'file' }]
-      const { type, body } = formWith(fields, files)
-      return client.send('POST', PAGE, { headers: { 'content-type': type }, body })
+      const { type, body } = buildMultipartForm(fields, files)
+      return client.send('POST', IMPORT_PATH, { headers: { 'content-type': type }, body })
     }
-    const inField = (page: string) => /<textarea[^>]*>\s*([^<]*)<\/textarea>/.exec(page)?.[1]
+    const getTextareaValue = (page: string) => /<textarea[^>]*>\s*([^<]*)<\/textarea>/.exec(page)?.[1]
     const escaped = '2 kg batatas\n&lt;b&gt;pão&lt;/b&gt;'
 
-    const expired = await post(sent, '')
+    const expired = await post(form, '')
     assert.equal(expired.status, 403)
-    assert.equal(inField(expired.text), escaped)
+    assert.equal(getTextareaValue(expired.text), escaped)
     assert.match(expired.text, /<form method="post" action="\/listas\/importar" enctype="multipart\/form-data"/)
-    const again = await post({ ...sent, csrf_token: client.csrf() ?? '' }, '')
-    assert.match(visibleText(again.text), /com 2 artigos/)
-    assert.match((await post(sent, 'leite')).text, /href="\/listas\/importar\?escolher=1"/)
+    const resubmitted = await post({ ...form, csrf_token: client.csrf() ?? '' }, '')
+    assert.match(visibleText(resubmitted.text), /com 2 artigos/)
+    assert.match((await post(form, 'leite')).text, /href="\/listas\/importar\?escolher=1"/)
 
-    client.cookies.delete(sessionCookie)
-    const pageAfterLogin = async (reply: Reply) => {
-      assert.equal(reply.status, 302)
-      const next = new URL(reply.headers.location ?? '', site.server.url).searchParams.get('next')
+    client.cookies.delete(SESSION_COOKIE_NAME)
+    const pageAfterLogin = async (response: TestResponse) => {
+      assert.equal(response.status, 302)
+      const next = new URL(response.headers.location ?? '', site.server.url).searchParams.get('next')
       return (await (await signedIn(t, site.server)).get(next ?? '')).text
     }
-    assert.equal(inField(await pageAfterLogin(await post(sent, ''))), escaped)
+    assert.equal(getTextareaValue(await pageAfterLogin(await post(form, ''))), escaped)
     for (const [fields, file] of [
-      [{ ...sent, text: '' }, 'leite'],
-      [{ ...sent, text: 'leite\n'.repeat(1000) }, ''],
-      [{ ...sent, text: 'leite\n'.repeat(100_000) }, '']
+      [{ ...form, text: '' }, 'leite'],
+      [{ ...form, text: 'leite\n'.repeat(1000) }, ''],
+      [{ ...form, text: 'leite\n'.repeat(100_000) }, '']
     ] as const) {
       assert.match(visibleText(await pageAfterLogin(await post(fields, file))), /Cole o texto outra vez/)
     }
@@ -183,10 +189,10 @@ describe('lists as files', () => {
 
   test('a form of another site, or without a token, makes nothing', async t => {
     const client = await signedIn(t, site.server)
-    const foreign = await send(client, { text: 'leite', do: 'import' }, { origin: 'https://example.org' })
-    assert.equal(foreign.status, 403)
-    const { type, body } = formWith({ text: 'leite', do: 'import' }, [])
-    assert.equal((await client.send('POST', PAGE, { headers: { 'content-type': type }, body })).status, 403)
-    assert.deepEqual(await namesOn(client), [])
+    const crossSite = await submitImport(client, { text: 'leite', do: 'import' }, { origin: 'https://example.org' })
+    assert.equal(crossSite.status, 403)
+    const { type, body } = buildMultipartForm({ text: 'leite', do: 'import' }, [])
+    assert.equal((await client.send('POST', IMPORT_PATH, { headers: { 'content-type': type }, body })).status, 403)
+    assert.deepEqual(await getListNames(client), [])
   })
 })

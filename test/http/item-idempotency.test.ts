@@ -1,20 +1,12 @@
 import assert from 'node:assert/strict'
 import { randomBytes } from 'node:crypto'
 import { test } from 'node:test'
-import {
-  additionForm,
-  type Client,
-  findInput,
-  firstReleasesForm,
-  forEachEngine,
-  sharedSite,
-  signedIn
-} from '../helper.ts'
+import { addItemForm, type Client, findInput, forEachEngine, legacyAddForm, sharedSite, signedIn } from '../helper.ts'
 
-const json = { accept: 'application/json' }
+const acceptJson = { accept: 'application/json' }
 const newOperation = () => randomBytes(16).toString('base64url')
 
-const itemForm = (client: Client, form: Record<string, string> = {}) => ({ ...additionForm(client), ...form })
+const itemForm = (client: Client, form: Record<string, string> = {}) => ({ ...addItemForm(client), ...form })
 
 forEachEngine('an addition’s key', engine => {
   const site = sharedSite(engine)
@@ -22,10 +14,10 @@ forEachEngine('an addition’s key', engine => {
   test('a program that adds gets 201, and 200 when it repeats itself', async t => {
     const client = await signedIn(t, site.server)
     const form = itemForm(client)
-    const first = await client.post('/carrinho/', form, json)
+    const first = await client.post('/carrinho/', form, acceptJson)
     assert.equal(first.status, 201)
     assert.equal((first.json() as { status: string }).status, 'added')
-    const second = await client.post('/carrinho/', form, json)
+    const second = await client.post('/carrinho/', form, acceptJson)
     assert.equal(second.status, 200)
     assert.equal((second.json() as { status: string }).status, 'already')
     assert.equal((await client.items()).length, 1)
@@ -33,10 +25,10 @@ forEachEngine('an addition’s key', engine => {
 
   test('a double click, both at the same moment, adds once', async t => {
     const client = await signedIn(t, site.server)
-    const form = firstReleasesForm(client)
-    const replies = await Promise.all([1, 2, 3, 4].map(() => client.post('/carrinho/', form)))
+    const form = legacyAddForm(client)
+    const responses = await Promise.all([1, 2, 3, 4].map(() => client.post('/carrinho/', form)))
     assert.deepEqual(
-      replies.map(reply => reply.status),
+      responses.map(response => response.status),
       [303, 303, 303, 303]
     )
     assert.equal((await client.items()).length, 1)
@@ -61,13 +53,13 @@ forEachEngine('an addition’s key', engine => {
     const eggs = { tipo: 'Ovos', quantidade: 6 }
     const send = async (form: Record<string, string>, headers = {}) =>
       (await client.postRaw('/carrinho/', form, headers)).status
-    const form = firstReleasesForm(client, eggs)
+    const form = legacyAddForm(client, eggs)
     assert.deepEqual([await send(form), await send(form)], [303, 303])
     await client.get('/carrinho/')
-    const program = firstReleasesForm(client, eggs)
-    assert.deepEqual([await send(program, json), await send(program, json)], [201, 200])
-    assert.equal(await send({ ...program, product_type: 'Peras' }, json), 409)
-    const { operation, ...keyless } = program
+    const jsonForm = legacyAddForm(client, eggs)
+    assert.deepEqual([await send(jsonForm, acceptJson), await send(jsonForm, acceptJson)], [201, 200])
+    assert.equal(await send({ ...jsonForm, product_type: 'Peras' }, acceptJson), 409)
+    const { operation, ...keyless } = jsonForm
     assert.ok(operation)
     assert.deepEqual([await send(keyless), await send(keyless)], [303, 303])
     assert.deepEqual(
@@ -80,23 +72,23 @@ forEachEngine('an addition’s key', engine => {
     const client = await signedIn(t, site.server)
     const form = itemForm(client)
     assert.equal((await client.post('/carrinho/', form)).status, 303)
-    const reply = await client.post('/carrinho/', { ...form, product_type: 'Peras' })
-    assert.equal(reply.status, 409)
-    assert.equal(findInput(reply.text, 'product_type')?.value, 'Peras')
-    const fresh = findInput(reply.text, 'operation')?.value
-    assert.ok(fresh && fresh !== form.operation)
-    const asJson = await client.post('/carrinho/', { ...form, product_type: 'Peras' }, json)
+    const response = await client.post('/carrinho/', { ...form, product_type: 'Peras' })
+    assert.equal(response.status, 409)
+    assert.equal(findInput(response.text, 'product_type')?.value, 'Peras')
+    const newKey = findInput(response.text, 'operation')?.value
+    assert.ok(newKey && newKey !== form.operation)
+    const asJson = await client.post('/carrinho/', { ...form, product_type: 'Peras' }, acceptJson)
     assert.equal(asJson.status, 409)
     assert.equal((asJson.json() as { error: string }).error, 'operation_reused')
-    assert.equal((await client.post('/carrinho/', { ...form, product_type: 'Peras', operation: fresh })).status, 303)
+    assert.equal((await client.post('/carrinho/', { ...form, product_type: 'Peras', operation: newKey })).status, 303)
     assert.deepEqual((await client.items()).map(item => item.tipo).sort(), ['Laranjas', 'Peras'])
   })
 
   test('two people may use the same operation', async t => {
     const operation = newOperation()
     for (const client of [await signedIn(t, site.server), await signedIn(t, site.server)]) {
-      const reply = await client.post('/carrinho/', itemForm(client, { operation }), json)
-      assert.equal(reply.status, 201)
+      const response = await client.post('/carrinho/', itemForm(client, { operation }), acceptJson)
+      assert.equal(response.status, 201)
       assert.equal((await client.items()).length, 1)
     }
   })
@@ -104,8 +96,8 @@ forEachEngine('an addition’s key', engine => {
   test('any text will do as an operation', async t => {
     const client = await signedIn(t, site.server)
     for (const operation of ['x'.repeat(500), '🍊', "' or 1=1", '\u0000', ' ']) {
-      const reply = await client.post('/carrinho/', { ...firstReleasesForm(client), operation }, json)
-      assert.equal(reply.status, 201, operation)
+      const response = await client.post('/carrinho/', { ...legacyAddForm(client), operation }, acceptJson)
+      assert.equal(response.status, 201, operation)
     }
   })
 
@@ -118,7 +110,7 @@ forEachEngine('an addition’s key', engine => {
       ['dois', 409],
       ['', 409]
     ] as const) {
-      assert.equal((await client.post('/carrinho/', { ...form, note }, json)).status, status, note)
+      assert.equal((await client.post('/carrinho/', { ...form, note }, acceptJson)).status, status, note)
     }
     assert.equal((await client.items()).length, 1)
   })

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { before, test } from 'node:test'
 import {
-  additionForm,
+  addItemForm,
   Client,
   findInput,
   findTags,
@@ -16,30 +16,30 @@ interface Deletion {
   deleted: boolean
 }
 
-const json = { accept: 'application/json' }
+const acceptJson = { accept: 'application/json' }
 
-const itemForm = (client: Client, form: Record<string, string> = {}) => ({ ...additionForm(client), ...form })
+const itemForm = (client: Client, form: Record<string, string> = {}) => ({ ...addItemForm(client), ...form })
 
 forEachEngine('the list', engine => {
   const site = sharedSite(engine)
 
   test('an item that was added is on the list, as page and as JSON', async t => {
     const client = await signedIn(t, site.server)
-    const reply = await client.addItem({ tipo: 'Maçãs', quantidade: 12, local: 'Mercado do Bolhão' })
-    assert.equal(reply.status, 303)
-    assert.equal(reply.headers.location, '/carrinho/')
+    const response = await client.addItem({ tipo: 'Maçãs', quantidade: 12, local: 'Mercado do Bolhão' })
+    assert.equal(response.status, 303)
+    assert.equal(response.headers.location, '/carrinho/')
     const page = visibleText((await client.get('/carrinho/')).text)
     for (const text of ['Maçãs', '12', 'Mercado do Bolhão']) assert.ok(page.includes(text), text)
-    const answer = (await client.getJson('/carrinho/')).json() as Record<string, unknown>
-    const [item, ...rest] = answer.items as Record<string, unknown>[]
+    const body = (await client.getJson('/carrinho/')).json() as Record<string, unknown>
+    const [item, ...rest] = body.items as Record<string, unknown>[]
     assert.equal(rest.length, 0)
     assert.deepEqual(
       { tipo: item?.tipo, quantidade: item?.quantidade, local: item?.local },
       { tipo: 'Maçãs', quantidade: 12, local: 'Mercado do Bolhão' }
     )
     assert.ok(item?.id)
-    assert.equal(answer.server, site.server.name)
-    assert.ok(answer.databaseNode)
+    assert.equal(body.server, site.server.name)
+    assert.ok(body.databaseNode)
   })
 
   test('an item is deleted by the guide’s form, and by a program', async t => {
@@ -49,13 +49,13 @@ forEachEngine('the list', engine => {
     const page = await client.get('/carrinho/')
     const buttons = findTags(page.text, 'button').filter(button => button.name === 'artigo')
     assert.equal(buttons.length, 2)
-    const reply = await client.post('/apagar_artigo', { id: buttons[0]?.value ?? '' })
-    assert.equal(reply.status, 303)
-    assert.equal(reply.headers.location, '/carrinho/')
-    const [left, ...rest] = await client.items()
+    const response = await client.post('/apagar_artigo', { id: buttons[0]?.value ?? '' })
+    assert.equal(response.status, 303)
+    assert.equal(response.headers.location, '/carrinho/')
+    const [remaining, ...rest] = await client.items()
     assert.equal(rest.length, 0)
     await client.get('/carrinho/')
-    const removed = await client.postJson('/apagar_artigo', { id: left?.id })
+    const removed = await client.postJson('/apagar_artigo', { id: remaining?.id })
     assert.equal(removed.status, 200)
     assert.equal((removed.json() as Deletion).deleted, true)
     assert.deepEqual(await client.items(), [])
@@ -68,28 +68,28 @@ forEachEngine('the list', engine => {
     const [item] = await owner.items()
     const client = await signedIn(t, site.server)
     await client.addItem({ tipo: 'Gone' })
-    const [gone] = await client.items()
+    const [deleted] = await client.items()
     await client.get('/carrinho/')
-    await client.postJson('/apagar_artigo', { id: gone?.id })
+    await client.postJson('/apagar_artigo', { id: deleted?.id })
     await client.addItem({ tipo: 'Stays' })
     await client.get('/carrinho/')
 
-    const ids = [item?.id, gone?.id, -1, '-1', 0, 1e99, '1e99', '1 or 1=1', '', ' ', 'abc', 1.5, '9'.repeat(40)]
+    const ids = [item?.id, deleted?.id, -1, '-1', 0, 1e99, '1e99', '1 or 1=1', '', ' ', 'abc', 1.5, '9'.repeat(40)]
     for (const id of ids) {
-      const reply = await client.postJson('/apagar_artigo', { id })
-      assert.equal(reply.status, 200, `id ${id}`)
-      assert.equal((reply.json() as Deletion).deleted, false, `id ${id}`)
+      const response = await client.postJson('/apagar_artigo', { id })
+      assert.equal(response.status, 200, `id ${id}`)
+      assert.equal((response.json() as Deletion).deleted, false, `id ${id}`)
     }
-    const answers = []
+    const results = []
     for (const id of ids) {
-      const reply = await client.post('/apagar_artigo', { id: String(id) })
+      const response = await client.post('/apagar_artigo', { id: String(id) })
       const page = await client.get('/carrinho/')
-      answers.push([reply.status, reply.headers.location, visibleText(page.text)])
+      results.push([response.status, response.headers.location, visibleText(page.text)])
     }
-    for (const [index, answer] of answers.entries()) assert.deepEqual(answer, answers[0], `id ${ids[index]}`)
+    for (const [index, result] of results.entries()) assert.deepEqual(result, results[0], `id ${ids[index]}`)
     for (const id of [null, [item?.id], { id: item?.id }, true, undefined]) {
-      const reply = await client.postJson('/apagar_artigo', { id })
-      assert.equal(reply.status, id === undefined ? 200 : 400, JSON.stringify(id))
+      const response = await client.postJson('/apagar_artigo', { id })
+      assert.equal(response.status, id === undefined ? 200 : 400, JSON.stringify(id))
     }
     assert.equal((await owner.items()).length, 1)
     assert.equal((await client.items()).length, 1)
@@ -110,24 +110,24 @@ forEachEngine('the list', engine => {
     const rows = Array.from({ length: 1250 }, (_, n) => `(${customer?.id}, 'artigo ${n + 1};', ${n + 1}, 'loja')`)
     await site.database.query(`insert into compras (id_cliente, tipo, quantidade, local) values ${rows.join(', ')}`)
 
-    const seen: string[][] = []
+    const pages: string[][] = []
     let path: string | undefined = '/carrinho/'
-    while (path && seen.length < 5) {
+    while (path && pages.length < 5) {
       const { status, text } = await client.get(path)
       assert.equal(status, 200)
-      seen.push(
+      pages.push(
         [...visibleText(text).matchAll(/artigo \d+;/g)].map(String).filter((name, n, all) => all.indexOf(name) === n)
       )
-      const older = findTags(text, 'a').find(link => link.rel === 'next' && /[?&]pagina=\d+/.test(link.href ?? ''))
-      path = older?.href
+      const nextLink = findTags(text, 'a').find(link => link.rel === 'next' && /[?&]pagina=\d+/.test(link.href ?? ''))
+      path = nextLink?.href
     }
     assert.deepEqual(
-      seen.map(page => page.length),
+      pages.map(page => page.length),
       [500, 500, 250]
     )
-    assert.equal(seen[0]?.[0], 'artigo 1250;')
-    assert.equal(seen[2]?.at(-1), 'artigo 1;')
-    assert.equal(new Set(seen.flat()).size, 1250)
+    assert.equal(pages[0]?.[0], 'artigo 1250;')
+    assert.equal(pages[2]?.at(-1), 'artigo 1;')
+    assert.equal(new Set(pages.flat()).size, 1250)
     assert.equal((await client.items()).length, 1250)
   })
 
@@ -162,8 +162,8 @@ forEachEngine('the list', engine => {
     ]
     for (const text of texts) {
       await client.get('/carrinho/')
-      const reply = await client.post('/carrinho/', itemForm(client, { product_type: text, local: text }))
-      assert.equal(reply.status, 303, text)
+      const response = await client.post('/carrinho/', itemForm(client, { product_type: text, local: text }))
+      assert.equal(response.status, 303, text)
     }
     const items = await client.items()
     assert.deepEqual(items.map(item => item.tipo).sort(), [...texts].sort())
@@ -174,7 +174,7 @@ forEachEngine('the list', engine => {
     const cells = [...html.matchAll(/<span class="i">([\s\S]*?)<\/span>/g)].map(([, cell = '']) => cell)
     // What is bought in two shops, as their names have a comma between them, is under both.
     const shown = new Set(cells.map(cell => visibleText(cell).trim()))
-    assert.deepEqual([...shown].sort(), texts.map(each => each.replace(/\s+/g, ' ')).sort())
+    assert.deepEqual([...shown].sort(), texts.map(text => text.replace(/\s+/g, ' ')).sort())
   })
 
   test('a note is kept, shown under the name and escaped, and an item needs none', async t => {
@@ -211,20 +211,20 @@ forEachEngine('the list', engine => {
     const client = await signedIn(t, site.server)
     for (const note of ['ã'.repeat(501), 'a\u0007b']) {
       const form = itemForm(client, { note })
-      const reply = await client.post('/carrinho/', form)
-      assert.equal(reply.status, 400)
-      assert.match(reply.text, /<textarea [^>]*id="f-note"[^>]*aria-invalid="true"/)
-      const answer = await client.post('/carrinho/', form, json)
-      assert.deepEqual(Object.keys((answer.json() as { fields: object }).fields), ['note'])
+      const response = await client.post('/carrinho/', form)
+      assert.equal(response.status, 400)
+      assert.match(response.text, /<textarea [^>]*id="f-note"[^>]*aria-invalid="true"/)
+      const jsonResponse = await client.post('/carrinho/', form, acceptJson)
+      assert.deepEqual(Object.keys((jsonResponse.json() as { fields: object }).fields), ['note'])
     }
-    const kept = ['\numa linha', '&lt;/textarea&gt; &amp; outra'].join('\n')
-    const note = kept.replace('&lt;/', '</').replace('&gt;', '>').replace('&amp;', '&')
-    const refused = await client.post('/carrinho/', itemForm(client, { note, quantity: '0' }))
-    assert.ok(refused.text.includes(`>\n${kept}</textarea>`), 'in the form')
+    const escaped = ['\numa linha', '&lt;/textarea&gt; &amp; outra'].join('\n')
+    const note = escaped.replace('&lt;/', '</').replace('&gt;', '>').replace('&amp;', '&')
+    const rejected = await client.post('/carrinho/', itemForm(client, { note, quantity: '0' }))
+    assert.ok(rejected.text.includes(`>\n${escaped}</textarea>`), 'in the form')
     const form = itemForm(client, { note })
     const expired = await client.postRaw('/carrinho/', { ...form, csrf_token: 'old' })
     assert.equal(expired.status, 403)
-    assert.ok(expired.text.includes(`>\n${kept}</textarea>`), 'in the form that is sent again')
+    assert.ok(expired.text.includes(`>\n${escaped}</textarea>`), 'in the form that is sent again')
     client.cookies.clear()
     const signedOut = await client.postRaw('/carrinho/', { ...form, operation: 'abc' })
     assert.equal(signedOut.status, 302)
@@ -242,17 +242,17 @@ forEachEngine('the list', engine => {
     assert.ok(visibleText((await client.get('/conta')).text).includes('<b>Ana</b> "🧺"'))
   })
 
-  const good = { product_type: 'Peras rocha', quantity: '3', local: 'Praça' }
+  const valid = { product_type: 'Peras rocha', quantity: '3', local: 'Praça' }
   let client: Client
   before(async () => {
     client = await signedIn(site.scope, site.server)
   })
 
-  const cases: [keyof typeof good, string][] = [
-    ...['', '   ', '\u00a0\u2003'].map((value): [keyof typeof good, string] => ['product_type', value]),
+  const cases: [keyof typeof valid, string][] = [
+    ...['', '   ', '\u00a0\u2003'].map((value): [keyof typeof valid, string] => ['product_type', value]),
     ...(['product_type', 'local'] as const).flatMap(field =>
       ['x'.repeat(141), 'a\u0000b', 'a\u0007b', 'a\u001b[31m', 'a\nb', 'a\u007f', 'a\u0085b'].map(
-        (value): [keyof typeof good, string] => [field, value]
+        (value): [keyof typeof valid, string] => [field, value]
       )
     ),
     ...[
@@ -271,27 +271,27 @@ forEachEngine('the list', engine => {
       '9'.repeat(400),
       'NaN',
       '٣'
-    ].map((value): [keyof typeof good, string] => ['quantity', value])
+    ].map((value): [keyof typeof valid, string] => ['quantity', value])
   ]
 
   for (const [field, value] of cases) {
-    const shown = JSON.stringify(value.length > 20 ? `${value.slice(0, 5)}… (${value.length})` : value)
-    test(`${field} ${shown} is told at the field, with what was typed kept`, async () => {
-      const form = itemForm(client, { ...good, [field]: value })
-      const reply = await client.post('/carrinho/', form)
-      assert.equal(reply.status, 400)
-      const input = findInput(reply.text, field)
+    const label = JSON.stringify(value.length > 20 ? `${value.slice(0, 5)}… (${value.length})` : value)
+    test(`${field} ${label} is told at the field, with what was typed kept`, async () => {
+      const form = itemForm(client, { ...valid, [field]: value })
+      const response = await client.post('/carrinho/', form)
+      assert.equal(response.status, 400)
+      const input = findInput(response.text, field)
       assert.equal(input?.['aria-invalid'], 'true')
-      const described = (input?.['aria-describedby'] ?? '').split(' ').at(-1)
-      const message = new RegExp(`id="${described}"[^>]*>\\s*[^<\\s]`)
-      assert.match(reply.text, message, 'there is a message at the field')
-      for (const other of Object.keys(good) as (keyof typeof good)[]) {
+      const describedBy = (input?.['aria-describedby'] ?? '').split(' ').at(-1)
+      const message = new RegExp(`id="${describedBy}"[^>]*>\\s*[^<\\s]`)
+      assert.match(response.text, message, 'there is a message at the field')
+      for (const other of Object.keys(valid) as (keyof typeof valid)[]) {
         if (other === field) continue
-        assert.equal(findInput(reply.text, other)?.value, good[other])
-        assert.equal(findInput(reply.text, other)?.['aria-invalid'], undefined)
+        assert.equal(findInput(response.text, other)?.value, valid[other])
+        assert.equal(findInput(response.text, other)?.['aria-invalid'], undefined)
       }
       if (/^[ -~]+$/.test(value) && value.trim()) assert.equal(input?.value, value, 'what was wrong is kept as well')
-      const asJson = await client.post('/carrinho/', form, json)
+      const asJson = await client.post('/carrinho/', form, acceptJson)
       assert.equal(asJson.status, 400)
       const body = asJson.json() as { error: string; message: string; fields: Record<string, string> }
       assert.ok(body.error)
@@ -303,20 +303,20 @@ forEachEngine('the list', engine => {
 
   test('all that is wrong is told at once', async t => {
     const client = await signedIn(t, site.server)
-    const reply = await client.post(
+    const response = await client.post(
       '/carrinho/',
       itemForm(client, { product_type: '', quantity: '0', local: 'x'.repeat(141) }),
-      json
+      acceptJson
     )
-    const { fields } = reply.json() as { fields: Record<string, string> }
+    const { fields } = response.json() as { fields: Record<string, string> }
     assert.deepEqual(Object.keys(fields).sort(), ['local', 'product_type', 'quantity'])
   })
 
   test('a form without its fields is told so', async t => {
     const client = await signedIn(t, site.server)
-    const reply = await client.post('/carrinho/', {})
-    assert.equal(reply.status, 400)
-    assert.equal(findInput(reply.text, 'product_type')?.['aria-invalid'], 'true')
+    const response = await client.post('/carrinho/', {})
+    assert.equal(response.status, 400)
+    assert.equal(findInput(response.text, 'product_type')?.['aria-invalid'], 'true')
   })
 
   test('what was corrected is added, with the form that came back', async t => {
@@ -334,8 +334,8 @@ forEachEngine('the list', engine => {
       ['🍊'.repeat(70), '0042']
     ] as const) {
       await client.get('/carrinho/')
-      const reply = await client.post('/carrinho/', itemForm(client, { product_type: text, local: text, quantity }))
-      assert.equal(reply.status, 303)
+      const response = await client.post('/carrinho/', itemForm(client, { product_type: text, local: text, quantity }))
+      assert.equal(response.status, 303)
     }
     const items = await client.items()
     assert.ok(items.some(item => item.tipo === 'ã'.repeat(140) && item.quantidade === 9999))

@@ -1,16 +1,16 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { translator } from '../../src/i18n/index.ts'
+import { getTranslatorForLanguage } from '../../src/i18n/index.ts'
 import { visibleText } from '../helper/html.ts'
-import { accept, invite, join } from '../helper/invitations.ts'
+import { acceptInvitation, createInvitationLink, joinList } from '../helper/invitations.ts'
 import { sharedSite, signedIn } from '../helper.ts'
 
 const site = sharedSite('sqlite')
-const say = translator('pt')
+const translate = getTranslatorForLanguage('pt')
 
 test('links back to the list lead to the joined one, not to the member’s own empty list', async t => {
   const [ana, rui] = [await signedIn(t, site.server), await signedIn(t, site.server)]
-  await rui.get(`${await join(ana, rui)}/`)
+  await rui.get(`${await joinList(ana, rui)}/`)
   for (const path of ['/', '/logout']) {
     assert.match((await rui.get(path)).text, /<a class="button[^"]*" href="\/listas\/ultima"/, path)
   }
@@ -18,9 +18,9 @@ test('links back to the list lead to the joined one, not to the member’s own e
 
 test('a reader is not asked to write, and sees no button that does nothing', async t => {
   const [ana, rui] = [await signedIn(t, site.server), await signedIn(t, site.server)]
-  const list = `${await join(ana, rui, { role: 'reader' })}/`
+  const list = `${await joinList(ana, rui, { role: 'reader' })}/`
   const { text: empty } = await rui.get(list)
-  assert.ok(!visibleText(empty).includes(say('list.empty.text')))
+  assert.ok(!visibleText(empty).includes(translate('list.empty.text')))
   assert.match(empty, /class="skip" href="#main"/)
 
   await ana.addItem({ tipo: 'Leite' })
@@ -34,7 +34,7 @@ test('a reader is not asked to write, and sees no button that does nothing', asy
 test('only its owner is offered to bring an archived list back', async t => {
   const [ana, rui] = [await signedIn(t, site.server), await signedIn(t, site.server)]
   const base = String((await ana.post('/listas/', { name: 'Festa' })).headers.location).slice(0, -1)
-  await accept(rui, await invite(ana, {}, base))
+  await acceptInvitation(rui, await createInvitationLink(ana, {}, base))
   await ana.post(`${base}/guardar`)
   assert.match((await ana.get('/listas/')).text, /\/repor"/)
   assert.doesNotMatch((await rui.get('/listas/')).text, /\/repor"/)
@@ -42,7 +42,7 @@ test('only its owner is offered to bring an archived list back', async t => {
 
 test('a reader who fills the list from another is refused as for any other change', async t => {
   const [ana, rui] = [await signedIn(t, site.server), await signedIn(t, site.server)]
-  const to = (await join(ana, rui, { role: 'reader' })).replace('/listas/', '')
+  const to = (await joinList(ana, rui, { role: 'reader' })).replace('/listas/', '')
   await rui.addItem()
   assert.equal((await rui.post('/listas/encher', { from: 'first', to })).status, 403)
 })

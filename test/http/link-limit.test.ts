@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict'
 import { describe, type TestContext, test } from 'node:test'
-import { translator } from '../../src/i18n/index.ts'
-import { startHere } from '../helper/in-process.ts'
-import { invite } from '../helper/invitations.ts'
-import { Client, manyRows, sharedSite, signedIn, visibleText } from '../helper.ts'
+import { getTranslatorForLanguage } from '../../src/i18n/index.ts'
+import { startInProcessServer } from '../helper/in-process.ts'
+import { createInvitationLink } from '../helper/invitations.ts'
+import { Client, needsManyRows, sharedSite, signedIn, visibleText } from '../helper.ts'
 
 describe('links behind one IP address', () => {
-  const site = sharedSite('sqlite', {}, startHere)
+  const site = sharedSite('sqlite', {}, startInProcessServer)
 
   /** All requests of `network` come from one address. */
   const setUp = async (t: TestContext) => {
@@ -21,26 +21,29 @@ describe('links behind one IP address', () => {
     const { owner, network } = await setUp(t)
     await owner.addItem()
     const done = String((await owner.items())[0]?.id)
-    const link = await invite(owner, { guest: '1', role: 'writer' })
+    const link = await createInvitationLink(owner, { guest: '1', role: 'writer' })
     for (let page = 0; page < 30; page++) {
       await assertStatus(network, link, 12, 200)
       assert.equal((await network.postJson(`${link}/marcar`, { done })).status, 200)
     }
   })
 
-  test('an invitation can be opened more than 300 times a minute', manyRows, async t => {
+  test('an invitation can be opened more than 300 times a minute', needsManyRows, async t => {
     const { owner, network } = await setUp(t)
-    await assertStatus(network, await invite(owner, { many: '1' }), 301, 200)
+    await assertStatus(network, await createInvitationLink(owner, { many: '1' }), 301, 200)
   })
 
   test('300 unknown tokens block further guesses for the minute, but not a link that is in use', async t => {
     const { owner, network } = await setUp(t)
-    const [used, unused] = [await invite(owner, { guest: '1' }), await invite(owner, { guest: '1' })]
+    const [used, unused] = [
+      await createInvitationLink(owner, { guest: '1' }),
+      await createInvitationLink(owner, { guest: '1' })
+    ]
     await assertStatus(network, used, 1, 200)
     t.mock.timers.tick(60_000)
     for (let n = 0; n < 300; n++) await assertStatus(network, `/p/guess-${n % 200}`, 1, 404)
     await assertStatus(network, '/p/another-guess', 1, 429)
-    assert.ok(visibleText(network.page).includes(translator('pt')('tooManyRequests.title')))
+    assert.ok(visibleText(network.page).includes(getTranslatorForLanguage('pt')('tooManyRequests.title')))
     await assertStatus(network, used, 1, 200)
     // Another network has its own limit, and its use of a link does not unlock that link here.
     await assertStatus(new Client(t, site.server), unused, 1, 200)
@@ -50,9 +53,9 @@ describe('links behind one IP address', () => {
     await assertStatus(network, unused, 1, 200)
   })
 
-  test('a valid link allows 3,000 requests a minute', manyRows, async t => {
+  test('a valid link allows 3,000 requests a minute', needsManyRows, async t => {
     const { owner, network } = await setUp(t)
-    const link = await invite(owner, { guest: '1' })
+    const link = await createInvitationLink(owner, { guest: '1' })
     // The first request is counted as a guess.
     await assertStatus(network, link, 1 + 3000, 200)
     await assertStatus(network, link, 1, 429)

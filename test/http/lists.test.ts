@@ -1,6 +1,13 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { accountIdOf, allLists, itemIds, makeList, namesOn, press } from '../helper/list-pages.ts'
+import {
+  createListViaForm,
+  getAccountId,
+  getAllLists,
+  getItemIds,
+  queryItemNames,
+  submitForm
+} from '../helper/list-pages.ts'
 import { findInput, findTags, forEachEngine, sharedSite, signedIn, visibleText } from '../helper.ts'
 
 forEachEngine('lists', engine => {
@@ -8,47 +15,52 @@ forEachEngine('lists', engine => {
 
   test('one of what has no unit has no number beside its name, on any page', async t => {
     const client = await signedIn(t, site.server)
-    await makeList(client, 'Festa')
+    await createListViaForm(client, 'Festa')
     await client.addItem({ tipo: 'Batatas', quantidade: 3, local: '' })
     await client.addItem({ tipo: 'Sumo', quantidade: 1, local: '' })
     for (const path of [
       ...['/carrinho/', '/carrinho/mover', '/carrinho/imprimir', '/carrinho/historico', '/carrinho/historico/2'],
       ...['/procurar?q=Batatas', '/procurar?q=Sumo']
     ]) {
-      const seen = visibleText((await client.get(path)).text)
-      assert.match(seen, /Batatas \(?3|Sumo/, path)
-      assert.doesNotMatch(seen, /Sumo \(?1/, path)
+      const pageText = visibleText((await client.get(path)).text)
+      assert.match(pageText, /Batatas \(?3|Sumo/, path)
+      assert.doesNotMatch(pageText, /Sumo \(?1/, path)
     }
   })
 
   test('are made, renamed, put away, taken back, deleted and restored with what was on them', async t => {
     const client = await signedIn(t, site.server)
-    const id = await makeList(client, 'Festa da Ana')
+    const id = await createListViaForm(client, 'Festa da Ana')
     await client.addItem({ tipo: 'Pão' })
-    const [bread = ''] = await itemIds(client)
-    const moved = await press(client, '/carrinho/mover', { id: bread, to: String(id), do: 'mover' }, '/carrinho/mover')
+    const [bread = ''] = await getItemIds(client)
+    const moved = await submitForm(
+      client,
+      '/carrinho/mover',
+      { id: bread, to: String(id), do: 'mover' },
+      '/carrinho/mover'
+    )
     assert.equal(moved.status, 303)
-    assert.deepEqual(await namesOn(site, client, id), ['Pão'])
+    assert.deepEqual(await queryItemNames(site, client, id), ['Pão'])
 
-    assert.equal((await press(client, `/listas/${id}/nome`, { name: 'Festa do Zé' })).status, 303)
+    assert.equal((await submitForm(client, `/listas/${id}/nome`, { name: 'Festa do Zé' })).status, 303)
     assert.deepEqual(
-      (await allLists(client)).lists.map(({ name, open }) => [name, open]),
+      (await getAllLists(client)).lists.map(({ name, open }) => [name, open]),
       [
         ['', 0],
         ['Festa do Zé', 1]
       ]
     )
-    assert.equal((await press(client, `/listas/${id}/guardar`)).status, 303)
-    let now = await allLists(client)
-    assert.deepEqual([now.lists.length, now.away.map(({ name }) => name)], [1, ['Festa do Zé']])
-    assert.equal((await press(client, `/listas/${id}/repor`)).status, 303)
-    assert.equal((await allLists(client)).lists.length, 2)
+    assert.equal((await submitForm(client, `/listas/${id}/guardar`)).status, 303)
+    let overview = await getAllLists(client)
+    assert.deepEqual([overview.lists.length, overview.away.map(({ name }) => name)], [1, ['Festa do Zé']])
+    assert.equal((await submitForm(client, `/listas/${id}/repor`)).status, 303)
+    assert.equal((await getAllLists(client)).lists.length, 2)
 
-    const removed = await press(client, `/listas/${id}/apagar-lista`)
+    const removed = await submitForm(client, `/listas/${id}/apagar-lista`)
     assert.equal(removed.headers.location, '/listas/')
-    assert.deepEqual(await namesOn(site, client, id), [])
-    now = await allLists(client)
-    assert.deepEqual([now.lists.length, now.removed.map(({ id }) => id)], [1, [id]])
+    assert.deepEqual(await queryItemNames(site, client, id), [])
+    overview = await getAllLists(client)
+    assert.deepEqual([overview.lists.length, overview.removed.map(({ id }) => id)], [1, [id]])
     for (const stale of [
       await client.get(`/listas/${id}/`),
       await client.post(`/listas/${id}/`, { entry: 'Leite' }),
@@ -61,25 +73,25 @@ forEachEngine('lists', engine => {
     const page = await client.get('/listas/')
     assert.ok(page.text.includes(`action="/listas/${id}/recuperar"`), 'the way back stands where it was deleted')
     assert.equal((await client.get(`/listas/${id}/opcoes`)).status, 404)
-    const restored = await press(client, `/listas/${id}/recuperar`)
+    const restored = await submitForm(client, `/listas/${id}/recuperar`)
     assert.equal(restored.headers.location, `/listas/${id}/`)
-    assert.deepEqual(await namesOn(site, client, id), ['Pão'])
+    assert.deepEqual(await queryItemNames(site, client, id), ['Pão'])
   })
 
   test('a list that is restored by a double click is named in the message', async t => {
     const client = await signedIn(t, site.server)
-    const id = await makeList(client, 'Festa')
-    await press(client, `/listas/${id}/apagar-lista`)
+    const id = await createListViaForm(client, 'Festa')
+    await submitForm(client, `/listas/${id}/apagar-lista`)
     for (let click = 0; click < 2; click++) await client.post(`/listas/${id}/recuperar`, { operation: 'restore' })
     assert.match(visibleText((await client.get(`/listas/${id}/`)).text), /«Festa»/)
   })
 
   test('a list that is deleted by a double click leads to all lists, not to an error', async t => {
     const client = await signedIn(t, site.server)
-    const id = await makeList(client, 'Festa')
+    const id = await createListViaForm(client, 'Festa')
     for (let click = 0; click < 2; click++) {
-      const reply = await client.post(`/listas/${id}/apagar-lista`, { operation: 'delete' })
-      assert.equal(reply.headers.location, '/listas/')
+      const response = await client.post(`/listas/${id}/apagar-lista`, { operation: 'delete' })
+      assert.equal(response.headers.location, '/listas/')
     }
     assert.match(visibleText((await client.get('/listas/')).text), /«Festa»/)
   })
@@ -88,97 +100,97 @@ forEachEngine('lists', engine => {
     const client = await signedIn(t, site.server)
     await client.get('/listas/')
     const operation = client.hidden('operation') ?? ''
-    const replies = [
+    const responses = [
       await client.post('/listas/', { name: 'Uma', operation }),
       await client.post('/listas/', { name: 'Uma', operation })
     ]
     assert.deepEqual(
-      replies.map(({ headers }) => headers.location),
-      Array(2).fill(replies[0]?.headers.location)
+      responses.map(({ headers }) => headers.location),
+      Array(2).fill(responses[0]?.headers.location)
     )
     const other = await client.post('/listas/', { name: 'Outra', operation })
     assert.equal(other.status, 409)
     assert.equal(findInput(other.text, 'name')?.value, 'Outra', 'what was typed is kept')
     assert.notEqual(findInput(other.text, 'operation')?.value, operation)
-    assert.equal((await allLists(client)).lists.length, 2)
+    assert.equal((await getAllLists(client)).lists.length, 2)
   })
 
   test('a name that is blank, too long or cannot be seen is refused at its field', async t => {
     const client = await signedIn(t, site.server)
-    const id = await makeList(client, 'x'.repeat(80))
+    const id = await createListViaForm(client, 'x'.repeat(80))
     for (const name of ['', '   ', 'x'.repeat(81), 'a\u0000b', '\u200b']) {
       for (const [path, page] of [
         ['/listas/', '/listas/'],
         [`/listas/${id}/nome`, `/listas/${id}/opcoes`],
         ['/carrinho/nome', '/carrinho/opcoes']
       ] as const) {
-        const reply = await press(client, path, { name }, page)
-        assert.equal(reply.status, 400, `${path} ${JSON.stringify(name)}`)
-        assert.equal(findInput(reply.text, 'name')?.['aria-invalid'], 'true')
+        const response = await submitForm(client, path, { name }, page)
+        assert.equal(response.status, 400, `${path} ${JSON.stringify(name)}`)
+        assert.equal(findInput(response.text, 'name')?.['aria-invalid'], 'true')
       }
     }
-    assert.equal((await allLists(client)).lists.length, 2)
+    assert.equal((await getAllLists(client)).lists.length, 2)
   })
 
   test('there are 200 at most', async t => {
     const client = await signedIn(t, site.server)
     await client.addItem()
-    const owner = await accountIdOf(site, client)
+    const owner = await getAccountId(site, client)
     const rows = Array.from({ length: 199 }, (_, n) => `(${owner}, 'lista ${n}', 1, 1)`)
     await site.database.query(`insert into lists (owner_id, name, version, created_at) values ${rows.join(', ')}`)
-    const reply = await press(client, '/listas/', { name: 'Mais uma' })
-    assert.equal(reply.status, 409)
-    assert.equal(findInput(reply.text, 'name')?.['aria-invalid'], 'true')
-    assert.equal(findInput(reply.text, 'name')?.value, 'Mais uma')
+    const response = await submitForm(client, '/listas/', { name: 'Mais uma' })
+    assert.equal(response.status, 409)
+    assert.equal(findInput(response.text, 'name')?.['aria-invalid'], 'true')
+    assert.equal(findInput(response.text, 'name')?.value, 'Mais uma')
   })
 
   test('the first list stays, and can be called something else', async t => {
     const client = await signedIn(t, site.server)
     await client.addItem()
     for (const path of ['guardar', 'apagar-lista']) {
-      const reply = await press(client, `/carrinho/${path}`)
-      assert.equal(reply.status, 303)
-      assert.equal(reply.headers.location, '/carrinho/opcoes')
+      const response = await submitForm(client, `/carrinho/${path}`)
+      assert.equal(response.status, 303)
+      assert.equal(response.headers.location, '/carrinho/opcoes')
       assert.match(
         visibleText((await client.get('/carrinho/opcoes')).text),
         /primeira lista não se pode arquivar nem apagar/
       )
     }
-    assert.equal((await press(client, '/carrinho/nome', { name: 'Semana' })).status, 303)
-    const [first] = (await allLists(client)).lists
+    assert.equal((await submitForm(client, '/carrinho/nome', { name: 'Semana' })).status, 303)
+    const [first] = (await getAllLists(client)).lists
     assert.deepEqual([first?.name, first?.open, first?.isFirst], ['Semana', 1, true])
     // By its number, too.
-    assert.equal((await press(client, `/listas/${first?.id}/nome`, { name: 'Mês' })).status, 303)
-    assert.equal((await allLists(client)).lists[0]?.name, 'Mês')
+    assert.equal((await submitForm(client, `/listas/${first?.id}/nome`, { name: 'Mês' })).status, 303)
+    assert.equal((await getAllLists(client)).lists[0]?.name, 'Mês')
   })
 
   test('the site’s navigation leads to the list that was open last, and marks no page but that which is open', async t => {
     const client = await signedIn(t, site.server)
-    const id = await makeList(client, 'Festa')
-    const links = async (path: string) => {
+    const id = await createListViaForm(client, 'Festa')
+    const getNavLinks = async (path: string) => {
       const { text } = await client.get(path)
       const nav = text.slice(text.indexOf('<nav'), text.indexOf('</nav>'))
       return findTags(nav, 'a').map(({ href, 'aria-current': current }) => [href, current])
     }
-    assert.deepEqual(await links(`/listas/${id}/`), [
+    assert.deepEqual(await getNavLinks(`/listas/${id}/`), [
       [`/listas/${id}/`, 'page'],
       ['/listas/', undefined],
       ['/conta', undefined]
     ])
-    assert.deepEqual(await links('/listas/'), [
+    assert.deepEqual(await getNavLinks('/listas/'), [
       ['/listas/ultima', undefined],
       ['/listas/', 'page'],
       ['/conta', undefined]
     ])
     for (const page of ['opcoes', 'historico', 'texto', 'partilhar', 'mover', 'imprimir']) {
-      assert.deepEqual((await links(`/listas/${id}/${page}`))[1], ['/listas/', undefined], page)
+      assert.deepEqual((await getNavLinks(`/listas/${id}/${page}`))[1], ['/listas/', undefined], page)
     }
   })
 
   test('after the next login the list opens that was open last in this browser', async t => {
     const client = await signedIn(t, site.server)
-    const id = await makeList(client, 'Última')
-    const owner = await accountIdOf(site, client)
+    const id = await createListViaForm(client, 'Última')
+    const owner = await getAccountId(site, client)
     await client.get('/carrinho/')
     assert.equal(client.cookies.get('carrinho_list'), undefined, 'there is nothing to remember of the first list')
     await client.get(`/listas/${id}/`)
@@ -186,14 +198,14 @@ forEachEngine('lists', engine => {
     await client.get('/listas/')
     assert.equal(client.cookies.get('carrinho_list'), `${owner}.${id}`)
     await client.logout()
-    const reply = await client.tryLogin(client.account)
-    assert.equal(reply.headers.location, '/listas/ultima')
+    const response = await client.tryLogin(client.account)
+    assert.equal(response.headers.location, '/listas/ultima')
     assert.equal((await client.get('/listas/ultima')).headers.location, `/listas/${id}/`)
-    await press(client, `/listas/${id}/apagar-lista`)
+    await submitForm(client, `/listas/${id}/apagar-lista`)
     assert.equal((await client.get('/listas/ultima')).headers.location, '/carrinho/')
     // Another's number in the cookie leads nowhere, and another account is not led there.
     const other = await signedIn(t, site.server)
-    other.cookies.set('carrinho_list', `${await accountIdOf(site, other)}.${id}`)
+    other.cookies.set('carrinho_list', `${await getAccountId(site, other)}.${id}`)
     assert.equal((await other.get('/listas/ultima')).headers.location, '/carrinho/')
     other.cookies.set('carrinho_list', `${owner}.${id}`)
     await other.logout()
@@ -226,38 +238,38 @@ forEachEngine('another’s lists', engine => {
 
   test('are not there in any route, exactly as those that never were, and nothing happens to them', async t => {
     const owner = await signedIn(t, site.server)
-    const theirs = await makeList(owner, 'Segredo')
+    const foreignList = await createListViaForm(owner, 'Segredo')
     await owner.addItem({ tipo: 'segredo' })
     const [item] = (await owner.items()).map(({ id }) => String(id))
     await owner.get('/carrinho/mover')
-    const copy = { id: item ?? '', to: String(theirs), do: 'copiar', operation: owner.hidden('operation') ?? '' }
+    const copy = { id: item ?? '', to: String(foreignList), do: 'copiar', operation: owner.hidden('operation') ?? '' }
     assert.equal((await owner.post('/carrinho/mover', copy)).status, 303)
-    const gone = await makeList(owner, 'Apagada')
+    const deletedList = await createListViaForm(owner, 'Apagada')
     await owner.get('/listas/')
-    await owner.post(`/listas/${gone}/apagar-lista`)
-    const [copied] = await site.database.query(`select id_compras from compras where list_id = ${theirs}`)
+    await owner.post(`/listas/${deletedList}/apagar-lista`)
+    const [copied] = await site.database.query(`select id_compras from compras where list_id = ${foreignList}`)
 
     const client = await signedIn(t, site.server)
     await client.addItem({ tipo: 'meu' })
-    const [mine = ''] = (await client.items()).map(({ id }) => String(id))
-    const own = await makeList(client, 'Minha')
-    const nowhere = 2_000_000_000
-    const state = async () => ({
+    const [ownItem = ''] = (await client.items()).map(({ id }) => String(id))
+    const ownList = await createListViaForm(client, 'Minha')
+    const unknownList = 2_000_000_000
+    const snapshot = async () => ({
       items: await site.database.query('select * from compras order by id_compras'),
       lists: await site.database.query('select * from lists order by id'),
       changes: await site.database.query('select * from changes order by list_id, version')
     })
-    const before = await state()
+    const before = await snapshot()
 
     for (const path of ['opcoes', 'mover', 'imprimir', 'texto', 'historico', 'historico/1', 'historico/0']) {
-      const [foreign, none] = [
-        await client.get(`/listas/${theirs}/${path}`),
-        await client.get(`/listas/${nowhere}/${path}`)
+      const [foreign, missing] = [
+        await client.get(`/listas/${foreignList}/${path}`),
+        await client.get(`/listas/${unknownList}/${path}`)
       ]
       assert.equal(foreign.status, 404, path)
       assert.ok(!foreign.text.includes('egredo'), path)
-      const words = (text: string) => visibleText(text.replace(/<footer.*/s, '')).replace(/Pedido \S+/, '')
-      assert.equal(words(foreign.text), words(none.text), path)
+      const normalise = (text: string) => visibleText(text.replace(/<footer.*/s, '')).replace(/Pedido \S+/, '')
+      assert.equal(normalise(foreign.text), normalise(missing.text), path)
     }
 
     const posts: [string, (list: number, id: string) => Record<string, string>][] = [
@@ -268,46 +280,46 @@ forEachEngine('another’s lists', engine => {
       ['apagar-lista', () => ({})],
       ['recuperar', () => ({})],
       ['mover', (_list, id) => ({ id, to: 'first', do: 'mover' })],
-      ['mover', (_list, id) => ({ id, to: String(own), do: 'copiar' })],
+      ['mover', (_list, id) => ({ id, to: String(ownList), do: 'copiar' })],
       ['historico/1/anular', () => ({})],
       ['historico/1/repor', () => ({})],
       ['historico/0/repor', () => ({})]
     ]
     for (const [path, form] of posts) {
-      for (const list of [theirs, gone]) {
+      for (const list of [foreignList, deletedList]) {
         await client.get('/listas/')
         const fields = form(list, String(copied?.id_compras))
         const foreign = await client.post(`/listas/${list}/${path}`, {
           ...fields,
           operation: `a-${path}-${list}`.replace(/\W/g, '-')
         })
-        const none = await client.post(`/listas/${nowhere}/${path}`, {
+        const missing = await client.post(`/listas/${unknownList}/${path}`, {
           ...fields,
           operation: `b-${path}-${list}`.replace(/\W/g, '-')
         })
-        assert.deepEqual([foreign.status, none.status], [404, 404], path)
+        assert.deepEqual([foreign.status, missing.status], [404, 404], path)
       }
     }
     for (const [path, form] of [
-      ['/carrinho/mover', { id: mine, to: String(theirs), do: 'mover' }],
-      ['/carrinho/mover', { id: mine, to: String(theirs), do: 'copiar' }],
-      ['/carrinho/mover', { id: mine, to: String(nowhere), do: 'mover' }],
-      ['/listas/encher', { from: String(theirs), to: 'first' }],
-      ['/listas/encher', { from: 'first', to: String(theirs) }],
-      ['/listas/encher', { from: String(nowhere), to: 'first' }],
+      ['/carrinho/mover', { id: ownItem, to: String(foreignList), do: 'mover' }],
+      ['/carrinho/mover', { id: ownItem, to: String(foreignList), do: 'copiar' }],
+      ['/carrinho/mover', { id: ownItem, to: String(unknownList), do: 'mover' }],
+      ['/listas/encher', { from: String(foreignList), to: 'first' }],
+      ['/listas/encher', { from: 'first', to: String(foreignList) }],
+      ['/listas/encher', { from: String(unknownList), to: 'first' }],
       ['/listas/encher', { from: 'x', to: 'first' }],
       ['/listas/encher', {}]
     ] as [string, Record<string, string>][]) {
-      const reply = await client.post(path, form)
-      assert.equal(reply.status, 404, `${path} ${JSON.stringify(form)}`)
+      const response = await client.post(path, form)
+      assert.equal(response.status, 404, `${path} ${JSON.stringify(form)}`)
     }
-    assert.deepEqual(await state(), before)
+    assert.deepEqual(await snapshot(), before)
 
     // Another's item, named on one's own list, is none of it.
     await client.get('/carrinho/mover')
-    const foreignItem = { id: String(copied?.id_compras), to: String(own), do: 'mover' }
+    const foreignItem = { id: String(copied?.id_compras), to: String(ownList), do: 'mover' }
     assert.equal((await client.post('/carrinho/mover', foreignItem)).status, 303)
-    const after = await state()
+    const after = await snapshot()
     assert.deepEqual(after.items, before.items)
   })
 

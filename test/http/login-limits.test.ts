@@ -9,14 +9,14 @@ forEachEngine('failed logins', engine => {
     const client = await signedIn(t, site.server)
     const attacker = new Client(t, site.server)
     for (let failure = 1; failure <= 5; failure++) {
-      const reply = await attacker.tryLogin({ email: client.account.email, password: `guess ${failure}` })
-      assert.notEqual(reply.status, 429, `failure ${failure}`)
+      const response = await attacker.tryLogin({ email: client.account.email, password: `guess ${failure}` })
+      assert.notEqual(response.status, 429, `failure ${failure}`)
     }
-    const reply = await attacker.tryLogin(client.account)
-    assert.equal(reply.status, 429, 'even the right password waits')
-    const seconds = Number(reply.headers['retry-after'])
+    const response = await attacker.tryLogin(client.account)
+    assert.equal(response.status, 429, 'even the right password waits')
+    const seconds = Number(response.headers['retry-after'])
     assert.ok(Number.isInteger(seconds) && seconds > 0 && seconds <= 15 * 60, `Retry-After: ${seconds}`)
-    assert.match(visibleText(reply.text), /\d/)
+    assert.match(visibleText(response.text), /\d/)
     assert.ok(await client.isSignedIn(), 'who is signed in stays so')
     assert.equal((await client.addItem()).status, 303)
   })
@@ -38,8 +38,8 @@ forEachEngine('failed logins', engine => {
     const guess = () => attacker.post('/login', { email: newAccount().email, password: 'guess' })
     const statuses: number[] = []
     for (let round = 1; round <= 8 && !statuses.includes(429); round++) {
-      const replies = await Promise.all(Array.from({ length: 20 }, guess))
-      statuses.push(...replies.map(reply => reply.status))
+      const responses = await Promise.all(Array.from({ length: 20 }, guess))
+      statuses.push(...responses.map(response => response.status))
     }
     assert.ok(statuses.includes(429), 'it was never told to wait')
     assert.equal((await guess()).status, 429)
@@ -48,14 +48,14 @@ forEachEngine('failed logins', engine => {
   })
 
   test('only failures are written', async t => {
-    const count = async () =>
+    const countFailures = async () =>
       Number((await site.database.query('select count(*) as n from login_failures'))[0]?.n ?? Number.NaN)
     const { account } = await signedIn(t, site.server)
-    const before = await count()
+    const before = await countFailures()
     await new Client(t, site.server).login(account)
-    assert.equal(await count(), before)
+    assert.equal(await countFailures(), before)
     await new Client(t, site.server).tryLogin({ ...account, password: 'wrong' })
-    assert.ok((await count()) > before)
+    assert.ok((await countFailures()) > before)
   })
 
   test('a failure long ago no longer counts', async t => {

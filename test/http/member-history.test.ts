@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { join, setRole, signedInAs } from '../helper/invitations.ts'
-import { type Client, Program, sharedSite, tokenFor, visibleText } from '../helper.ts'
+import { joinList, setRole, signedInAs } from '../helper/invitations.ts'
+import { ApiClient, type Client, createApiToken, sharedSite, visibleText } from '../helper.ts'
 
 describe('membership changes in the history', () => {
   const site = sharedSite('sqlite')
@@ -10,7 +10,7 @@ describe('membership changes in the history', () => {
   const readLines = async (client: Client, base: string) => {
     const { text } = await client.get(`${base}/historico`, { 'accept-language': 'en' })
     return [...text.matchAll(/<p>\s*<a href="[^"]*historico\/\d+">(.*?)<\/a>.*?<bdi[^>]*>(.*?)<\/bdi>/gs)]
-      .map(([, what = '', who]) => `${who}: ${visibleText(what).replace(/[\u2068\u2069]/g, '')}`)
+      .map(([, description = '', user]) => `${user}: ${visibleText(description).replace(/[\u2068\u2069]/g, '')}`)
       .reverse()
   }
 
@@ -18,12 +18,12 @@ describe('membership changes in the history', () => {
     const ana = await signedInAs(t, site.server, 'Ana')
     const rui = await signedInAs(t, site.server, 'Rui')
     const eva = await signedInAs(t, site.server, 'Eva')
-    const base = await join(ana, rui, { role: 'writer' })
+    const base = await joinList(ana, rui, { role: 'writer' })
     for (const role of ['reader', 'reader', 'writer']) await setRole(ana, rui, role)
     await rui.post(`${base}/partilhar/sair`)
-    await join(ana, rui)
+    await joinList(ana, rui)
     await setRole(ana, rui, 'none')
-    await join(ana, eva)
+    await joinList(ana, eva)
     await setRole(ana, eva, 'owner')
     assert.deepEqual(await readLines(eva, base), [
       'Rui: Joined the list.',
@@ -42,7 +42,7 @@ describe('membership changes in the history', () => {
   test('the page does not name a member whose account was deleted', async t => {
     const ana = await signedInAs(t, site.server, 'Ana')
     const zeca = await signedInAs(t, site.server, 'Zeca')
-    const base = await join(ana, zeca)
+    const base = await joinList(ana, zeca)
     await setRole(ana, zeca, 'none')
     await zeca.get('/conta/apagar')
     assert.equal((await zeca.post('/conta/apagar', { password: zeca.account.password })).status, 303)
@@ -52,8 +52,8 @@ describe('membership changes in the history', () => {
   test('the API names the member and both roles', async t => {
     const ana = await signedInAs(t, site.server, 'Ana')
     const rui = await signedInAs(t, site.server, 'Rui')
-    await join(ana, rui, { role: 'writer' })
-    const api = new Program(site.server, await tokenFor(site, ana.account.email))
+    await joinList(ana, rui, { role: 'writer' })
+    const api = new ApiClient(site.server, await createApiToken(site, ana.account.email))
     const { members } = (await api.get('/lists/first/members')).json() as { members: { id: unknown }[] }
     await setRole(ana, rui, 'none')
     const { changes } = (await api.get('/lists/first/history')).json() as { changes: { member?: object }[] }

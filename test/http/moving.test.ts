@@ -1,7 +1,14 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { accountIdOf, allLists, itemIds, makeList, namesOn, press } from '../helper/list-pages.ts'
-import { manyRows } from '../helper/quick-run.ts'
+import {
+  createListViaForm,
+  getAccountId,
+  getAllLists,
+  getItemIds,
+  queryItemNames,
+  submitForm
+} from '../helper/list-pages.ts'
+import { needsManyRows } from '../helper/quick-run.ts'
 import { findInput, findTags, forEachEngine, sharedSite, signedIn, visibleText } from '../helper.ts'
 
 forEachEngine('moving, copying and filling', engine => {
@@ -9,80 +16,80 @@ forEachEngine('moving, copying and filling', engine => {
 
   test('what was moved, copied or filled is taken back by the button beside its message', async t => {
     const client = await signedIn(t, site.server)
-    const party = await makeList(client, 'Festa')
+    const party = await createListViaForm(client, 'Festa')
     await client.addItem({ tipo: 'Pão' })
-    const [id = ''] = await itemIds(client)
-    const counts = async () => [(await client.items()).length, (await namesOn(site, client, party)).length]
+    const [id = ''] = await getItemIds(client)
+    const countItems = async () => [(await client.items()).length, (await queryItemNames(site, client, party)).length]
     const undo = async () => {
       const [form = ''] =
         /<form method="post" action="[^"]*\/anular">[\s\S]*?<\/form>/.exec((await client.get('/carrinho/')).text) ?? []
       const [, action = ''] = /action="([^"]*)"/.exec(form) ?? []
       const fields = [...findTags(form, 'input'), ...findTags(form, 'button')]
       const sent = fields.map(({ name = '', value = '' }): [string, string] => [name, value])
-      const reply = await client.postRaw(action, sent)
-      assert.equal(reply.status, 303, visibleText(reply.text))
+      const response = await client.postRaw(action, sent)
+      assert.equal(response.status, 303, visibleText(response.text))
     }
-    const ways: [string, Record<string, string>, number[]][] = [
+    const cases: [string, Record<string, string>, number[]][] = [
       ['/carrinho/mover', { id, to: String(party), do: 'mover' }, [0, 1]],
       ['/carrinho/mover', { id, to: String(party), do: 'copiar' }, [1, 1]],
       ['/listas/encher', { from: 'first', to: String(party) }, [1, 1]]
     ]
-    for (const [path, form, expected] of ways) {
+    for (const [path, form, expected] of cases) {
       await client.get('/carrinho/')
-      assert.equal((await press(client, path, form)).status, 303)
-      assert.deepEqual(await counts(), expected, path)
+      assert.equal((await submitForm(client, path, form)).status, 303)
+      assert.deepEqual(await countItems(), expected, path)
       await undo()
-      assert.deepEqual(await counts(), [1, 0], `${path} taken back`)
+      assert.deepEqual(await countItems(), [1, 0], `${path} taken back`)
     }
   })
 
   test('what is moved is chosen all at once or not at all, without scripts; an item has a link to where it is moved', async t => {
     const client = await signedIn(t, site.server)
-    const party = await makeList(client, 'Festa')
+    const party = await createListViaForm(client, 'Festa')
     for (const tipo of ['Leite', 'Pão', 'Sal']) await client.addItem({ tipo })
-    const [id = ''] = await itemIds(client)
-    const chosen = (page: string) =>
+    const [id = ''] = await getItemIds(client)
+    const getSelectedIds = (page: string) =>
       findTags(page, 'input').flatMap(box => (box.type === 'checkbox' && box.checked !== undefined ? [box.value] : []))
-    const item = (await client.get(`/carrinho/artigo/${id}`)).text
-    const link = findTags(item, 'a').find(({ href }) => href?.includes('/mover'))?.href ?? ''
+    const itemPage = (await client.get(`/carrinho/artigo/${id}`)).text
+    const link = findTags(itemPage, 'a').find(({ href }) => href?.includes('/mover'))?.href ?? ''
     const page = (await client.get(link)).text
-    assert.deepEqual(chosen(page), [String(id)])
-    const form = (...more: [string, string][]): [string, string][] => [
+    assert.deepEqual(getSelectedIds(page), [String(id)])
+    const form = (...extraFields: [string, string][]): [string, string][] => [
       ['csrf_token', client.csrf() ?? ''],
       ['operation', findInput(page, 'operation')?.value ?? ''],
       ['to', String(party)],
-      ...more
+      ...extraFields
     ]
-    const every = await client.postRaw('/carrinho/mover', form(['id', String(id)], ['do', 'todos']))
-    assert.equal(every.status, 200)
-    assert.deepEqual(chosen(every.text).sort(), (await itemIds(client)).map(String).sort())
-    assert.match(every.text, new RegExp(`<option value="${party}" selected`), 'the list that was chosen stays')
-    const none = await client.postRaw('/carrinho/mover', form(['id', String(id)], ['do', 'nenhum']))
-    assert.deepEqual(chosen(none.text), [])
+    const selectAll = await client.postRaw('/carrinho/mover', form(['id', String(id)], ['do', 'todos']))
+    assert.equal(selectAll.status, 200)
+    assert.deepEqual(getSelectedIds(selectAll.text).sort(), (await getItemIds(client)).map(String).sort())
+    assert.match(selectAll.text, new RegExp(`<option value="${party}" selected`), 'the list that was chosen stays')
+    const selectNone = await client.postRaw('/carrinho/mover', form(['id', String(id)], ['do', 'nenhum']))
+    assert.deepEqual(getSelectedIds(selectNone.text), [])
     assert.equal((await client.items()).length, 3, 'nothing was moved by choosing')
-    const ids = chosen(every.text).map((value = ''): [string, string] => ['id', value])
+    const ids = getSelectedIds(selectAll.text).map((value = ''): [string, string] => ['id', value])
     assert.equal((await client.postRaw('/carrinho/mover', form(...ids, ['do', 'mover']))).status, 303)
-    assert.deepEqual(await namesOn(site, client, party), ['Leite', 'Pão', 'Sal'])
+    assert.deepEqual(await queryItemNames(site, client, party), ['Leite', 'Pão', 'Sal'])
   })
 
   test('the items that were chosen to be moved are kept where the form had expired', async t => {
     const client = await signedIn(t, site.server)
-    const party = await makeList(client, 'Festa')
+    const party = await createListViaForm(client, 'Festa')
     for (const tipo of ['Leite', 'Pão']) await client.addItem({ tipo })
-    const ids = (await itemIds(client)).map((id): [string, string] => ['id', id])
+    const ids = (await getItemIds(client)).map((id): [string, string] => ['id', id])
     const form = Object.entries({ csrf_token: 'old', to: String(party), do: 'mover' })
     const expired = await client.postRaw('/carrinho/mover', [...form, ...ids])
     assert.equal(expired.status, 403)
-    const [again = ''] = /<send-again.*<\/send-again>/s.exec(expired.text) ?? []
-    const fields = findTags(again, 'input').map(({ name = '', value = '' }): [string, string] => [name, value])
+    const [resubmitForm = ''] = /<send-again.*<\/send-again>/s.exec(expired.text) ?? []
+    const fields = findTags(resubmitForm, 'input').map(({ name = '', value = '' }): [string, string] => [name, value])
     assert.equal((await client.postRaw('/carrinho/mover', fields)).status, 303)
-    assert.deepEqual(await namesOn(site, client, party), ['Leite', 'Pão'])
+    assert.deepEqual(await queryItemNames(site, client, party), ['Leite', 'Pão'])
   })
 
-  test('a full list is moved a page at a time, and an item’s link opens its page', manyRows, async t => {
+  test('a full list is moved a page at a time, and an item’s link opens its page', needsManyRows, async t => {
     const client = await signedIn(t, site.server)
-    const party = await makeList(client, 'Festa')
-    const owner = await accountIdOf(site, client)
+    const party = await createListViaForm(client, 'Festa')
+    const owner = await getAccountId(site, client)
     const rows = Array.from({ length: 10_000 }, (_, n) => `(${owner}, 'artigo ${n}', 2, 'Lidl')`)
     await site.database.query(`insert into compras (id_cliente, tipo, quantidade, local) values ${rows.join()}`)
     const send = (action: string) => {
@@ -92,19 +99,19 @@ forEachEngine('moving, copying and filling', engine => {
         .map(({ name = '', value = '' }): [string, string] => [name, value])
       return client.postRaw('/carrinho/mover', [...fields, ['to', String(party)], ['do', action]])
     }
-    const { text } = await client.get(`/carrinho/mover?artigo=${(await itemIds(client)).at(-1)}`)
+    const { text } = await client.get(`/carrinho/mover?artigo=${(await getItemIds(client)).at(-1)}`)
     await send('todos')
     assert.equal((await send('mover')).status, 303)
-    const moved = await namesOn(site, client, party)
+    const moved = await queryItemNames(site, client, party)
     assert.deepEqual([moved.length, moved[0]], [1000, 'artigo 0'])
     assert.equal(findTags(text, 'a').find(({ rel }) => rel === 'prev')?.href, '/carrinho/mover?pagina=9')
   })
 
   test('a template fills a list, and adds up what is there already', async t => {
     const client = await signedIn(t, site.server)
-    const template = await makeList(client, 'O costume', { template: '1' })
+    const template = await createListViaForm(client, 'O costume', { template: '1' })
     for (const tipo of ['Leite', 'Pão']) await client.addItem({ tipo, quantidade: 2 })
-    const ids = await itemIds(client)
+    const ids = await getItemIds(client)
     await client.get('/carrinho/mover')
     const fields: [string, string][] = [
       ['csrf_token', client.csrf() ?? ''],
@@ -114,11 +121,11 @@ forEachEngine('moving, copying and filling', engine => {
       ...ids.map((id): [string, string] => ['id', id])
     ]
     assert.equal((await client.postRaw('/carrinho/mover', fields)).status, 303)
-    assert.deepEqual(await namesOn(site, client, template), ['Leite', 'Pão'])
+    assert.deepEqual(await queryItemNames(site, client, template), ['Leite', 'Pão'])
     assert.equal((await client.items()).length, 2, 'copied, not moved')
 
-    const found = await allLists(client)
-    assert.deepEqual([found.lists.length, found.templates.map(({ name }) => name)], [1, ['O costume']])
+    const overview = await getAllLists(client)
+    assert.deepEqual([overview.lists.length, overview.templates.map(({ name }) => name)], [1, ['O costume']])
     const options = await client.get('/carrinho/opcoes')
     assert.ok(options.text.includes('action="/listas/encher"'), 'offered where it is filled')
     const filled = await client.post('/listas/encher', {
@@ -131,41 +138,41 @@ forEachEngine('moving, copying and filling', engine => {
       ['Leite', 4],
       ['Pão', 4]
     ])
-    assert.equal((await press(client, `/listas/${template}/modelo`, { template: '0' })).status, 303)
-    assert.equal((await allLists(client)).templates.length, 0)
+    assert.equal((await submitForm(client, `/listas/${template}/modelo`, { template: '0' })).status, 303)
+    assert.equal((await getAllLists(client)).templates.length, 0)
   })
 
   test('an empty template fills nothing and says so, and what is gone is not copied: no change is made', async t => {
     const client = await signedIn(t, site.server)
-    const template = await makeList(client, 'O costume')
+    const template = await createListViaForm(client, 'O costume')
     await client.addItem({ tipo: 'Sal' })
-    const [salt = ''] = await itemIds(client)
-    const historyOf = async (base: string) => (await client.getJson(`${base}/historico`)).text
-    const before = await Promise.all(['/carrinho', `/listas/${template}`].map(historyOf))
+    const [salt = ''] = await getItemIds(client)
+    const getHistory = async (base: string) => (await client.getJson(`${base}/historico`)).text
+    const before = await Promise.all(['/carrinho', `/listas/${template}`].map(getHistory))
     for (const operation of ['a', 'a', 'b']) {
       const fields = { from: String(template), to: 'first', operation }
       await client.get('/listas/')
-      const told = await client.postJson('/listas/encher', fields)
-      assert.deepEqual([told.status, told.json()], [200, { status: 'done', count: 0 }])
+      const jsonResponse = await client.postJson('/listas/encher', fields)
+      assert.deepEqual([jsonResponse.status, jsonResponse.json()], [200, { status: 'done', count: 0 }])
       await client.get('/listas/')
       const filled = await client.post('/listas/encher', fields)
       assert.equal(filled.status, 303)
       const page = await client.get('/carrinho/')
       assert.match(visibleText(page.text), /0 artigos adicionados à lista/)
       assert.doesNotMatch(page.text, /action="\/carrinho\/anular"/)
-      const gone = { id: '999999', to: String(template), do: 'copiar', operation: `c${operation}` }
+      const unknownItemForm = { id: '999999', to: String(template), do: 'copiar', operation: `c${operation}` }
       await client.get(`/carrinho/mover?artigo=${salt}`)
-      assert.equal((await client.post('/carrinho/mover', gone)).status, 303)
+      assert.equal((await client.post('/carrinho/mover', unknownItemForm)).status, 303)
     }
-    assert.deepEqual(await Promise.all(['/carrinho', `/listas/${template}`].map(historyOf)), before)
+    assert.deepEqual(await Promise.all(['/carrinho', `/listas/${template}`].map(getHistory)), before)
     assert.equal((await client.items()).length, 1)
   })
 
   test('items are moved once however often it is sent, and what is wrong is said with what was chosen kept', async t => {
     const client = await signedIn(t, site.server)
-    const id = await makeList(client, 'Outra')
+    const id = await createListViaForm(client, 'Outra')
     await client.addItem({ tipo: 'Sal' })
-    const [salt = ''] = await itemIds(client)
+    const [salt = ''] = await getItemIds(client)
     const page = await client.get(`/carrinho/mover?artigo=${salt}`)
     assert.equal(findTags(page.text, 'input').find(({ name }) => name === 'id')?.checked, '', 'chosen already')
     const operation = client.hidden('operation') ?? ''
@@ -178,11 +185,11 @@ forEachEngine('moving, copying and filling', engine => {
       (await client.post('/carrinho/mover', { id: salt, to: String(id), do: 'roubar', operation })).status,
       400
     )
-    for (let sent = 0; sent < 2; sent++) {
-      const reply = await client.post('/carrinho/mover', { id: salt, to: String(id), do: 'mover', operation })
-      assert.equal(reply.status, 303)
+    for (let attempt = 0; attempt < 2; attempt++) {
+      const response = await client.post('/carrinho/mover', { id: salt, to: String(id), do: 'mover', operation })
+      assert.equal(response.status, 303)
     }
-    assert.deepEqual(await namesOn(site, client, id), ['Sal'])
+    assert.deepEqual(await queryItemNames(site, client, id), ['Sal'])
     assert.deepEqual(await client.items(), [])
   })
 })

@@ -1,24 +1,24 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { Client, findInput, forEachEngine, type Reply, sharedSite, signedIn } from '../helper.ts'
+import { Client, findInput, forEachEngine, sharedSite, signedIn, type TestResponse } from '../helper.ts'
 
-const FORM = 'application/x-www-form-urlencoded'
+const FORM_TYPE = 'application/x-www-form-urlencoded'
 const JSON_TYPE = 'application/json'
 const latin1 = (text: string) => Buffer.from(text, 'latin1')
 
 forEachEngine('text that is not UTF-8', engine => {
   const site = sharedSite(engine)
 
-  function assertRefused(reply: Reply, label: string): void {
-    assert.equal(reply.status, 400, label)
-    if (reply.headers['content-type']?.includes('json')) {
-      assert.equal((reply.json() as { error: string }).error, 'not_utf8', label)
-    } else assert.match(reply.text, /UTF-8/, label)
+  function assertRejected(response: TestResponse, label: string): void {
+    assert.equal(response.status, 400, label)
+    if (response.headers['content-type']?.includes('json')) {
+      assert.equal((response.json() as { error: string }).error, 'not_utf8', label)
+    } else assert.match(response.text, /UTF-8/, label)
   }
 
   test('in a form is refused, escaped or not, and nothing is stored', async t => {
     const client = await signedIn(t, site.server)
-    const rest = () => `&quantity=1&local=x&csrf_token=${encodeURIComponent(client.csrf() ?? '')}`
+    const otherFields = () => `&quantity=1&local=x&csrf_token=${encodeURIComponent(client.csrf() ?? '')}`
     for (const bytes of [
       'product_type=Caf%E9',
       'product_type=Caf%e9+com+leite',
@@ -37,11 +37,11 @@ forEachEngine('text that is not UTF-8', engine => {
       '\xff\xfep\x00r\x00'
     ]) {
       for (const accept of ['text/html', JSON_TYPE]) {
-        const reply = await client.send('POST', '/carrinho/', {
-          headers: { 'content-type': FORM, accept },
-          body: latin1(bytes + rest())
+        const response = await client.send('POST', '/carrinho/', {
+          headers: { 'content-type': FORM_TYPE, accept },
+          body: latin1(bytes + otherFields())
         })
-        assertRefused(reply, JSON.stringify(bytes))
+        assertRejected(response, JSON.stringify(bytes))
       }
       await client.get('/carrinho/')
     }
@@ -57,32 +57,33 @@ forEachEngine('text that is not UTF-8', engine => {
       Buffer.from('{"product_type": "a", "quantity": 1, "local": "x", "operation": "\\udd56"}'),
       Buffer.from('\ufeff{"product_type": "a", "quantity": 1, "local": "x"}', 'utf16le')
     ]) {
-      const reply = await client.send('POST', '/carrinho/', {
+      const response = await client.send('POST', '/carrinho/', {
         headers: { 'content-type': JSON_TYPE, accept: JSON_TYPE, 'x-csrf-token': client.csrf() ?? '' },
         body
       })
-      assertRefused(reply, body.toString('latin1'))
+      assertRejected(response, body.toString('latin1'))
     }
     assert.deepEqual(await client.items(), [])
   })
 
   const send = (client: Client, type: string, charset: string, name: string) => {
     const fields = { product_type: name, quantity: '1', local: 'x' }
-    const body = type === FORM ? String(new URLSearchParams(fields)) : JSON.stringify(fields)
+    const body = type === FORM_TYPE ? String(new URLSearchParams(fields)) : JSON.stringify(fields)
     const csrf = { 'x-csrf-token': client.csrf() ?? '' }
     return client.send('POST', '/carrinho/', {
       headers: { 'content-type': `${type}; charset=${charset}`, accept: JSON_TYPE, ...csrf },
       body
     })
   }
-  const LIKE_ASCII = ['iso-8859-1', 'ISO-8859-1', 'ISO8859-15', '"windows-1252"', 'cp1252', 'latin1']
+  const ASCII_COMPATIBLE = ['iso-8859-1', 'ISO-8859-1', 'ISO8859-15', '"windows-1252"', 'cp1252', 'latin1']
 
   test('named in the content type is refused, as soon as it would be read as something else', async t => {
     const client = await signedIn(t, site.server)
-    for (const type of [FORM, JSON_TYPE]) {
-      for (const charset of LIKE_ASCII) assertRefused(await send(client, type, charset, 'Café'), `${type} ${charset}`)
+    for (const type of [FORM_TYPE, JSON_TYPE]) {
+      for (const charset of ASCII_COMPATIBLE)
+        assertRejected(await send(client, type, charset, 'Café'), `${type} ${charset}`)
       for (const charset of ['utf-16', 'utf-7', 'shift_jis', 'none']) {
-        assertRefused(await send(client, type, charset, 'a'), `${type} ${charset}`)
+        assertRejected(await send(client, type, charset, 'a'), `${type} ${charset}`)
       }
     }
     assert.deepEqual(await client.items(), [])
@@ -90,24 +91,24 @@ forEachEngine('text that is not UTF-8', engine => {
 
   test('named in the content type is taken where all that is sent is the same in UTF-8', async t => {
     const client = await signedIn(t, site.server)
-    for (const type of [FORM, JSON_TYPE]) {
-      for (const charset of LIKE_ASCII) {
+    for (const type of [FORM_TYPE, JSON_TYPE]) {
+      for (const charset of ASCII_COMPATIBLE) {
         assert.equal((await send(client, type, charset, `${type} 100% ${charset}`)).status, 201, `${type} ${charset}`)
       }
     }
-    assert.equal((await client.items()).length, 2 * LIKE_ASCII.length)
+    assert.equal((await client.items()).length, 2 * ASCII_COMPATIBLE.length)
     for (const charset of ['', '""', "'utf-8'"]) {
-      assert.equal((await send(client, FORM, charset, `Café ${charset}`)).status, 201, charset)
+      assert.equal((await send(client, FORM_TYPE, charset, `Café ${charset}`)).status, 201, charset)
     }
   })
 
   test('in a query is refused, on every page', async t => {
     const client = await signedIn(t, site.server)
-    const visitor = new Client(t, site.server)
+    const anonymous = new Client(t, site.server)
     for (const query of ['product_type=Caf%E9', 'next=%FF', '%E9=1', 'before=1&x=%C3%28']) {
       for (const path of ['/', '/carrinho/', '/login', '/signup', '/servidor', '/conta', '/nowhere']) {
-        assertRefused(await client.get(`${path}?${query}`), `${path}?${query}`)
-        assertRefused(await visitor.get(`${path}?${query}`), `${path}?${query}, signed out`)
+        assertRejected(await client.get(`${path}?${query}`), `${path}?${query}`)
+        assertRejected(await anonymous.get(`${path}?${query}`), `${path}?${query}, signed out`)
       }
     }
   })
@@ -125,17 +126,17 @@ forEachEngine('text that is not UTF-8', engine => {
       '%E9 à letra',
       '50%&5'
     ]
-    for (const [number, tipo] of texts.entries()) {
-      for (const type of [FORM, `${FORM}; charset=UTF-8`, `${FORM};charset="utf-8"`]) {
+    for (const [index, tipo] of texts.entries()) {
+      for (const type of [FORM_TYPE, `${FORM_TYPE}; charset=UTF-8`, `${FORM_TYPE};charset="utf-8"`]) {
         await client.get('/carrinho/')
         const body = new URLSearchParams({
           product_type: tipo,
           quantity: '1',
-          local: String(number),
+          local: String(index),
           csrf_token: client.csrf() ?? ''
         })
-        const reply = await client.send('POST', '/carrinho/', { headers: { 'content-type': type }, body: `${body}` })
-        assert.equal(reply.status, 303, tipo)
+        const response = await client.send('POST', '/carrinho/', { headers: { 'content-type': type }, body: `${body}` })
+        assert.equal(response.status, 303, tipo)
       }
       const json = await client.postJson('/carrinho/', { product_type: tipo, quantity: 1, local: 'json' })
       assert.equal(json.status, 201, tipo)
@@ -143,7 +144,7 @@ forEachEngine('text that is not UTF-8', engine => {
     // As programs write it that escape nothing.
     await client.get('/carrinho/')
     const raw = await client.send('POST', '/carrinho/', {
-      headers: { 'content-type': FORM },
+      headers: { 'content-type': FORM_TYPE },
       body: `product_type=Pão 100% caseiro 5%é&quantity=1&local=cru&csrf_token=${client.csrf()}`
     })
     assert.equal(raw.status, 303)

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { before, describe, type TestContext, test } from 'node:test'
-import { openIdProvider } from '../../src/features/openid/provider.ts'
-import { translator } from '../../src/i18n/index.ts'
-import { invite } from '../helper/invitations.ts'
-import { type Mailbox, newMailbox } from '../helper/mailbox.ts'
+import { createOpenIdProvider } from '../../src/features/openid/provider.ts'
+import { getTranslatorForLanguage } from '../../src/i18n/index.ts'
+import { createInvitationLink } from '../helper/invitations.ts'
+import { createMailbox, type Mailbox } from '../helper/mailbox.ts'
 import { type Claims, type MockProvider, startMockProvider } from '../helper/mock-openid.ts'
 import {
   Client,
@@ -12,18 +12,18 @@ import {
   type Env,
   eventually,
   findTags,
-  flaskAccount,
   forEachEngine,
+  insertLegacyAccount,
   newAccount,
-  type Reply,
   type Site,
   sharedSite,
   signedIn,
   suiteScope,
+  type TestResponse,
   visibleText
 } from '../helper.ts'
 
-const say = translator('pt')
+const translate = getTranslatorForLanguage('pt')
 const name = 'Escola'
 const EMAIL_PAGE = '/login/openid/email'
 const password = 'uma frase nova e comprida'
@@ -41,7 +41,7 @@ function mockSite(engine: Engine, { hasMail = true, env = {} as Env } = {}): Moc
     services.provider = await startMockProvider(scope)
     Object.assign(env, services.provider.env)
     if (!hasMail) return
-    services.mailbox = await newMailbox()
+    services.mailbox = await createMailbox()
     await services.mailbox.open(scope)
     Object.assign(env, services.mailbox.env)
   })
@@ -58,11 +58,11 @@ async function signInAt(
   client: Client,
   claims: Claims,
   from = '/login/openid'
-): Promise<Reply> {
+): Promise<TestResponse> {
   return client.get(provider.authorize((await client.get(from)).headers.location, claims))
 }
 
-async function readPage(client: Client, { headers }: Reply): Promise<string> {
+async function readPage(client: Client, { headers }: TestResponse): Promise<string> {
   return visibleText((await client.get(String(headers.location))).text)
 }
 
@@ -70,15 +70,15 @@ function assertContains(text: string, part: string): void {
   assert.ok(text.includes(part), `"${part}" is not in: ${text}`)
 }
 
-const seeLog = ({ server }: Site, ...parts: string[]) =>
+const waitForLog = ({ server }: Site, ...parts: string[]) =>
   eventually(async () => assert.ok(server.logs.some(line => parts.every(part => line.includes(part)))))
 
 /** Signs in through the provider client alone, with these settings. */
 async function signInDirectly(mock: MockProvider, clientSecret = String(mock.env.OIDC_CLIENT_SECRET)) {
   const config = { issuer: mock.issuer, clientId: String(mock.env.OIDC_CLIENT_ID), clientSecret, name, siteUrl: '' }
-  const provider = openIdProvider(config, 'https://lista.example/login/openid/callback')
-  const { url, question } = await provider.ask(false)
-  return provider.recognise(mock.authorize(url.href, { sub: 'ana' }).split('?')[1] ?? '', question)
+  const provider = createOpenIdProvider(config, 'https://lista.example/login/openid/callback')
+  const { url, checks } = await provider.startAuthorization(false)
+  return provider.completeAuthorization(mock.authorize(url.href, { sub: 'ana' }).split('?')[1] ?? '', checks)
 }
 
 describe('with a mock provider', () => {
@@ -100,10 +100,13 @@ describe('with a mock provider', () => {
     const siteWithoutMail = mockSite('sqlite', { hasMail: false })
 
     /** Signs up, then signs in again from the account page, and opens the page that this leads to. */
-    async function reauthenticate(t: TestContext, at: MockSite, claims: Claims = {}) {
-      const [client, user] = [new Client(t, at.server), newUser()]
-      await signInAt(at, client, user)
-      const text = await readPage(client, await signInAt(at, client, { ...user, ...claims }, '/conta/openid/entrar'))
+    async function reauthenticate(t: TestContext, targetSite: MockSite, claims: Claims = {}) {
+      const [client, user] = [new Client(t, targetSite.server), newUser()]
+      await signInAt(targetSite, client, user)
+      const text = await readPage(
+        client,
+        await signInAt(targetSite, client, { ...user, ...claims }, '/conta/openid/entrar')
+      )
       return { client, user, text }
     }
 
@@ -115,7 +118,7 @@ describe('with a mock provider', () => {
         const { client, user, text } = await reauthenticate(t, site, claims)
         await client.post('/conta/openid/palavra-passe', passwordForm)
         assert.equal((await new Client(t, site.server).tryLogin({ ...user, password })).status, 401)
-        assertContains(text, say('openid.choose.byLink', { name }))
+        assertContains(text, translate('openid.choose.byLink', { name }))
       })
     }
 
@@ -123,7 +126,7 @@ describe('with a mock provider', () => {
       const { client, user } = await reauthenticate(t, site)
       assert.ok(findTags(client.page, 'form').some(({ action }) => action === '/recuperar'))
       await client.post('/recuperar', { email: String(client.hidden('email')) })
-      const link = await site.mailbox.resetLink(user.email)
+      const link = await site.mailbox.waitForResetLink(user.email)
       await client.get(link)
       assert.equal((await client.post(link, passwordForm)).status, 303)
       await readPage(client, await signInAt(site, client, user))
@@ -132,7 +135,7 @@ describe('with a mock provider', () => {
 
     test('needs a link from the operator where the site sends no mail', async t => {
       const { client, text } = await reauthenticate(t, siteWithoutMail)
-      assertContains(text, say('forgotten.ask'))
+      assertContains(text, translate('forgotten.ask'))
       assert.ok(!findTags(client.page, 'form').some(({ action }) => action === '/recuperar'))
     })
   })
@@ -186,7 +189,7 @@ describe('with a mock provider', () => {
   describe('an OpenID sign-in on a shared computer', () => {
     const from = '/login/openid?shared=1'
 
-    function assertShared({ headers }: Reply): void {
+    function assertShared({ headers }: TestResponse): void {
       const cookies = headers['set-cookie'] ?? []
       assert.ok(cookies.some(line => line.startsWith('carrinho_session=')))
       assert.deepEqual(
@@ -213,10 +216,10 @@ describe('with a mock provider', () => {
         [{ ...newUser(), email: account.email }, { password: account.password }]
       ] as const) {
         const client = new Client(t, site.server)
-        const reply = await signInAt(site, client, claims, from)
-        assert.doesNotMatch(String(reply.headers['set-cookie']), /Max-Age=[1-9]/)
-        await readPage(client, reply)
-        assertShared(await client.post(String(reply.headers.location), form))
+        const response = await signInAt(site, client, claims, from)
+        assert.doesNotMatch(String(response.headers['set-cookie']), /Max-Age=[1-9]/)
+        await readPage(client, response)
+        assertShared(await client.post(String(response.headers.location), form))
       }
     })
 
@@ -251,20 +254,20 @@ describe('an OpenID issuer mismatch', () => {
     site.provider.metadata = { issuer: other }
     await new Client(t, site.server).get('/login/openid')
     site.provider.metadata = {}
-    await seeLog(site, 'openid.failed', `expected issuer ${site.provider.issuer}/, got ${other}`)
+    await waitForLog(site, 'openid.failed', `expected issuer ${site.provider.issuer}/, got ${other}`)
   })
 
   test('in the callback is logged with both URLs', async t => {
     const client = new Client(t, site.server)
     const callback = site.provider.authorize((await client.get('/login/openid')).headers.location, newUser())
     await client.get(`${callback}&iss=${other}-callback`)
-    await seeLog(site, 'openid.failed', `expected issuer ${site.provider.issuer}, got ${other}-callback`)
+    await waitForLog(site, 'openid.failed', `expected issuer ${site.provider.issuer}, got ${other}-callback`)
   })
 
   test('in the ID token is logged with both URLs, and without other claims', async t => {
     const user = newUser()
     await signInAt(site, new Client(t, site.server), { ...user, iss: `${other}-token` })
-    await seeLog(site, 'openid.failed', `expected issuer ${site.provider.issuer}, got ${other}-token`)
+    await waitForLog(site, 'openid.failed', `expected issuer ${site.provider.issuer}, got ${other}-token`)
     assert.ok(!site.server.logs.join().includes(user.email))
   })
 })
@@ -274,8 +277,13 @@ forEachEngine('an OpenID user without an email claim', engine => {
 
   async function openEmailPage(t: TestContext, sub: string = randomUUID()): Promise<Client> {
     const client = new Client(t, site.server)
-    const reply = await signInAt(site, client, { sub, name: 'Rui', email_verified: true }, '/login/openid?next=/conta')
-    assert.equal(reply.headers.location, EMAIL_PAGE)
+    const response = await signInAt(
+      site,
+      client,
+      { sub, name: 'Rui', email_verified: true },
+      '/login/openid?next=/conta'
+    )
+    assert.equal(response.headers.location, EMAIL_PAGE)
     await client.get(EMAIL_PAGE)
     return client
   }
@@ -284,7 +292,7 @@ forEachEngine('an OpenID user without an email claim', engine => {
     const [sub, { email }] = [randomUUID(), newAccount()]
     const client = await openEmailPage(t, sub)
     assertContains(await readPage(client, await client.post(EMAIL_PAGE, { email })), `Rui · ${email}`)
-    await seeLog(site, '"claim":"email"')
+    await waitForLog(site, '"claim":"email"')
     const phone = new Client(t, site.server)
     assertContains(await readPage(phone, await signInAt(site, phone, { sub }, '/login/openid?next=/conta')), email)
   })
@@ -295,9 +303,9 @@ forEachEngine('an OpenID user without an email claim', engine => {
     await signInAt(site, new Client(t, site.server), openIdUser)
     const client = await openEmailPage(t)
     for (const email of [account.email.toUpperCase(), openIdUser.email]) {
-      const reply = await client.post(EMAIL_PAGE, { email })
-      assert.equal(reply.status, 400)
-      assertContains(visibleText(reply.text), say('openid.email.taken', { name }))
+      const response = await client.post(EMAIL_PAGE, { email })
+      assert.equal(response.status, 400)
+      assertContains(visibleText(response.text), translate('openid.email.taken', { name }))
     }
     await client.post('/login/openid/join', { password: account.password })
     assert.equal(await client.isSignedIn(), false)
@@ -306,16 +314,16 @@ forEachEngine('an OpenID user without an email claim', engine => {
   test('gets an invalid or mistyped address back with an error', async t => {
     const client = await openEmailPage(t)
     for (const [email, error] of [
-      ['rui', say('field.email')],
-      ['rui@gmial.com', say('email.meant', { email: 'rui@gmail.com' })]
+      ['rui', translate('field.email')],
+      ['rui@gmial.com', translate('email.meant', { email: 'rui@gmail.com' })]
     ] as const) {
-      const reply = await client.post(EMAIL_PAGE, { email, ask: '1' })
-      assert.equal(reply.status, 400)
-      assertContains(visibleText(reply.text), error)
+      const response = await client.post(EMAIL_PAGE, { email, ask: '1' })
+      assert.equal(response.status, 400)
+      assertContains(visibleText(response.text), error)
       assert.equal(client.hidden('email'), email)
     }
-    const reply = await client.post(EMAIL_PAGE, { email: 'rui@gmial.com', sure: 'rui@gmail.com' })
-    assertContains(await readPage(client, reply), 'rui@gmail.com')
+    const response = await client.post(EMAIL_PAGE, { email: 'rui@gmial.com', sure: 'rui@gmail.com' })
+    assertContains(await readPage(client, response), 'rui@gmail.com')
   })
 
   test('cannot sign in, or create a second account, with a copy of the cookie of that step', async t => {
@@ -323,11 +331,11 @@ forEachEngine('an OpenID user without an email claim', engine => {
     const copy = new Map(client.cookies)
     const [{ email }, other] = [newAccount(), newAccount()]
     await client.post(EMAIL_PAGE, { email })
-    for (const typed of [email, other.email]) {
+    for (const enteredEmail of [email, other.email]) {
       const thief = new Client(t, site.server)
       for (const [cookie, value] of copy) thief.cookies.set(cookie, value)
       await thief.get(EMAIL_PAGE)
-      await thief.post(EMAIL_PAGE, { email: typed })
+      await thief.post(EMAIL_PAGE, { email: enteredEmail })
       assert.equal(await thief.isSignedIn(), false)
     }
     await new Client(t, site.server).signup(other)
@@ -339,16 +347,16 @@ describe('with SIGNUP=closed, an OpenID user without an email claim', () => {
 
   test('is asked for an address only with an invitation that is still open', async t => {
     const client = new Client(t, site.server)
-    assertContains(await readPage(client, await signInAt(site, client, { sub: 'rui' })), say('openid.closed'))
+    assertContains(await readPage(client, await signInAt(site, client, { sub: 'rui' })), translate('openid.closed'))
 
     const owner = new Client(t, site.server)
-    await owner.login(await flaskAccount(site.database))
-    const from = `/login/openid?next=${await invite(owner)}`
+    await owner.login(await insertLegacyAccount(site.database))
+    const from = `/login/openid?next=${await createInvitationLink(owner)}`
     assert.equal((await signInAt(site, client, { sub: 'rui' }, from)).headers.location, EMAIL_PAGE)
     await client.get(EMAIL_PAGE)
     await site.database.query('delete from invitations')
-    const reply = await client.post(EMAIL_PAGE, { email: newAccount().email })
-    assertContains(await readPage(client, reply), say('openid.closed'))
+    const response = await client.post(EMAIL_PAGE, { email: newAccount().email })
+    assertContains(await readPage(client, response), translate('openid.closed'))
   })
 })
 

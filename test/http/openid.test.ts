@@ -4,32 +4,32 @@ import { once } from 'node:events'
 import { createServer } from 'node:net'
 import { before, describe, type TestContext, test } from 'node:test'
 import { inflateRawSync } from 'node:zlib'
-import { openIdCookie } from '../../src/features/openid/flow-cookie.ts'
-import { translator } from '../../src/i18n/index.ts'
-import { invite } from '../helper/invitations.ts'
-import { type Mailbox, newMailbox } from '../helper/mailbox.ts'
-import { answerAtProvider, type OpenIdProvider, startOpenIdProvider } from '../helper/openid.ts'
-import { isFast } from '../helper/quick-run.ts'
+import { createOpenIdFlowCookie } from '../../src/features/openid/flow-cookie.ts'
+import { getTranslatorForLanguage } from '../../src/i18n/index.ts'
+import { createInvitationLink } from '../helper/invitations.ts'
+import { createMailbox, type Mailbox } from '../helper/mailbox.ts'
+import { completeProviderLogin, type OpenIdProvider, startOpenIdProvider } from '../helper/openid.ts'
+import { isQuickRun } from '../helper/quick-run.ts'
 import {
   Client,
   type Engine,
   type Env,
   findTags,
-  flaskAccount,
   forEachEngine,
   freePort,
+  insertLegacyAccount,
   newAccount,
   type Site,
-  sessionSecret,
   sharedSite,
   signedIn,
   startServer,
   suiteScope,
+  TEST_SESSION_SECRET,
   type TestServer,
   visibleText
 } from '../helper.ts'
 
-const say = translator('pt')
+const translate = getTranslatorForLanguage('pt')
 const name = 'Escola'
 const COOKIE = 'carrinho_openid'
 
@@ -43,19 +43,19 @@ interface OpenIdSite extends Site {
 }
 
 function openIdSite(engine: Engine, settings: Env = {}): OpenIdSite {
-  const env: Env = { SESSION_SECRET: sessionSecret, ...settings }
+  const env: Env = { SESSION_SECRET: TEST_SESSION_SECRET, ...settings }
   const scope = suiteScope()
   let provider: OpenIdProvider
   let mailbox: Mailbox
   before(async () => {
     provider = await startOpenIdProvider(scope)
-    mailbox = await newMailbox()
+    mailbox = await createMailbox()
     await mailbox.open(scope)
     Object.assign(env, mailbox.env, provider.env)
   })
   const site = sharedSite(engine, env) as OpenIdSite
   before(async () => {
-    const start = isFast ? (await import('../helper/in-process.ts')).startHere : startServer
+    const start = isQuickRun ? (await import('../helper/in-process.ts')).startInProcessServer : startServer
     Object.assign(site, { provider, mailbox })
     site.other = await start(scope, { ...site.database.env, ...env })
   })
@@ -63,7 +63,7 @@ function openIdSite(engine: Engine, settings: Env = {}): OpenIdSite {
 }
 
 /** What people do: press the button, sign in at the provider, and come back. */
-async function enter(
+async function signInViaProvider(
   t: TestContext,
   { server, other, provider }: OpenIdSite,
   client: Client,
@@ -73,19 +73,19 @@ async function enter(
   client.moveTo(server)
   const { status, headers } = await client.get(from)
   assert.equal(status, 302)
-  const path = await answerAtProvider(t, provider, String(headers.location), cancels ? { cancel: '1' } : { login })
+  const path = await completeProviderLogin(t, provider, String(headers.location), cancels ? { cancel: '1' } : { login })
   client.moveTo(other)
-  return { path, reply: await client.get(path) }
+  return { path, response: await client.get(path) }
 }
 
 /** Somebody whom the provider knows by an e-mail that it has verified. */
-const known = ({ provider }: OpenIdSite, email = newAccount().email) => ({
+const addVerifiedUser = ({ provider }: OpenIdSite, email = newAccount().email) => ({
   email,
   login: provider.add(email, { email, email_verified: true, name: 'Ana da Escola' })
 })
 
 /** They are at the login, which has both ways in and says why. */
-async function assertToldAtLogin(client: Client, location: string | undefined, text: string) {
+async function assertLoginPageShows(client: Client, location: string | undefined, text: string) {
   assert.match(String(location), /^\/login(\?|$)/)
   const { status } = await client.get(String(location))
   assert.equal(status, 200)
@@ -98,128 +98,128 @@ forEachEngine('signing in by OpenID Connect', engine => {
   const site = openIdSite(engine)
 
   test('makes an account for who has none, and finds it again, whatever their e-mail is then', async t => {
-    const { email, login } = known(site)
+    const { email, login } = addVerifiedUser(site)
     const client = new Client(t, site.server)
-    const first = await enter(t, site, client, login, { from: '/login/openid?next=%2Flistas%2F' })
-    assert.equal(first.reply.headers.location, '/listas/')
+    const first = await signInViaProvider(t, site, client, login, { from: '/login/openid?next=%2Flistas%2F' })
+    assert.equal(first.response.headers.location, '/listas/')
     await client.get('/listas/')
-    assert.ok(visibleText(client.page).includes(say('flash.signedUp', { name: 'Ana da Escola' })))
+    assert.ok(visibleText(client.page).includes(translate('flash.signedUp', { name: 'Ana da Escola' })))
     await client.addItem({ tipo: 'Maçãs' })
 
     const phone = new Client(t, site.server)
     site.provider.add(login, { email: `nova-${email}`, email_verified: true })
-    const second = await enter(t, site, phone, login)
-    assert.equal(second.reply.headers.location, '/carrinho/')
+    const second = await signInViaProvider(t, site, phone, login)
+    assert.equal(second.response.headers.location, '/carrinho/')
     assert.equal((await phone.items())[0]?.tipo, 'Maçãs')
     await phone.logout()
     assert.equal(await phone.isSignedIn(), false)
   })
 
   test('finds the account also where the server died that had just made it', async t => {
-    const { login } = known(site)
+    const { login } = addVerifiedUser(site)
     const client = new Client(t, site.server)
-    await enter(t, site, client, login)
+    await signInViaProvider(t, site, client, login)
     await client.addItem({ tipo: 'Figos' })
     await site.database.query(`delete from openid_logins where subject = '${login}'`)
-    const again = new Client(t, site.server)
-    assert.equal((await enter(t, site, again, login)).reply.headers.location, '/carrinho/')
-    assert.equal((await again.items())[0]?.tipo, 'Figos')
+    const secondClient = new Client(t, site.server)
+    assert.equal((await signInViaProvider(t, site, secondClient, login)).response.headers.location, '/carrinho/')
+    assert.equal((await secondClient.items())[0]?.tipo, 'Figos')
   })
 
   test('asks once for the password of who has an account already', async t => {
     const ana = await signedIn(t, site.server)
     await ana.addItem({ tipo: 'Peras' })
-    const { login } = known(site, ana.account.email.toUpperCase())
+    const { login } = addVerifiedUser(site, ana.account.email.toUpperCase())
     const client = new Client(t, site.server)
-    const { reply } = await enter(t, site, client, login, { from: '/login/openid?next=%2Flistas%2F' })
-    assert.equal(reply.headers.location, '/login/openid/join')
+    const { response } = await signInViaProvider(t, site, client, login, { from: '/login/openid?next=%2Flistas%2F' })
+    assert.equal(response.headers.location, '/login/openid/join')
     assert.equal(await client.isSignedIn(), false)
 
     client.moveTo(site.server)
     await client.get('/login/openid/join')
-    const wrong = await client.post('/login/openid/join', { password: 'another one' })
-    assert.equal(wrong.status, 401)
+    const rejected = await client.post('/login/openid/join', { password: 'another one' })
+    assert.equal(rejected.status, 401)
     assert.equal(await client.isSignedIn(), false)
     await client.get('/login/openid/join')
-    const right = await client.post('/login/openid/join', { password: ana.account.password })
-    assert.equal(right.headers.location, '/listas/')
+    const accepted = await client.post('/login/openid/join', { password: ana.account.password })
+    assert.equal(accepted.headers.location, '/listas/')
     assert.equal((await client.items())[0]?.tipo, 'Peras')
 
     const phone = new Client(t, site.server)
-    assert.equal((await enter(t, site, phone, login)).reply.headers.location, '/carrinho/')
+    assert.equal((await signInViaProvider(t, site, phone, login)).response.headers.location, '/carrinho/')
     assert.equal((await phone.items())[0]?.tipo, 'Peras')
-    const copy = (await phone.get('/conta/copia.json')).json() as { openIdLogins: Record<string, unknown>[] }
+    const exported = (await phone.get('/conta/copia.json')).json() as { openIdLogins: Record<string, unknown>[] }
     assert.deepEqual(
-      copy.openIdLogins.map(({ issuer, subject }) => ({ issuer, subject })),
+      exported.openIdLogins.map(({ issuer, subject }) => ({ issuer, subject })),
       [{ issuer: site.provider.issuer, subject: login }]
     )
   })
 
   test('is parted from an account by its password, which is asked for again to join it', async t => {
     const ana = await signedIn(t, site.server)
-    const { login } = known(site, ana.account.email)
-    await enter(t, site, ana, login, { from: '/conta/openid/entrar' })
+    const { login } = addVerifiedUser(site, ana.account.email)
+    await signInViaProvider(t, site, ana, login, { from: '/conta/openid/entrar' })
     await ana.get('/login/openid/join')
     await ana.post('/login/openid/join', { password: ana.account.password })
     await ana.get('/conta/openid')
-    assert.ok(visibleText(ana.page).includes(say('openid.joined', { name })))
+    assert.ok(visibleText(ana.page).includes(translate('openid.joined', { name })))
     assert.equal((await ana.post('/conta/openid', { password: 'another one' })).status, 400)
     assert.equal((await ana.post('/conta/openid', { password: ana.account.password })).status, 303)
     await ana.get('/conta/openid')
-    assert.ok(visibleText(ana.page).includes(say('openid.apart', { name })))
+    assert.ok(visibleText(ana.page).includes(translate('openid.apart', { name })))
     const phone = new Client(t, site.server)
-    assert.equal((await enter(t, site, phone, login)).reply.headers.location, '/login/openid/join')
+    assert.equal((await signInViaProvider(t, site, phone, login)).response.headers.location, '/login/openid/join')
   })
 
   test('is parted from an account whose password was set by a link in a mail', async t => {
     const { email } = newAccount()
     const login = site.provider.add(`not ${email}`, { email, name: 'Somebody else' })
-    const stranger = new Client(t, site.server)
-    await enter(t, site, stranger, login)
-    assert.equal(await stranger.isSignedIn(), true, 'nobody had that e-mail')
+    const otherClient = new Client(t, site.server)
+    await signInViaProvider(t, site, otherClient, login)
+    assert.equal(await otherClient.isSignedIn(), true, 'nobody had that e-mail')
 
     const owner = new Client(t, site.server)
     await owner.get('/recuperar')
     await owner.post('/recuperar', { email })
-    const link = await site.mailbox.resetLink(email)
+    const link = await site.mailbox.waitForResetLink(email)
     await owner.get(link)
     const password = 'uma frase nova e comprida'
     assert.equal((await owner.post(link, { new_password: password, new_password_again: password })).status, 303)
     await owner.login({ email, password })
-    assert.equal(await stranger.isSignedIn(), false)
-    const { reply } = await enter(t, site, stranger, login)
-    await assertToldAtLogin(stranger, reply.headers.location, say('openid.unverified', { name }))
+    assert.equal(await otherClient.isSignedIn(), false)
+    const { response } = await signInViaProvider(t, site, otherClient, login)
+    await assertLoginPageShows(otherClient, response.headers.location, translate('openid.unverified', { name }))
   })
 
   test('goes with the account, which chooses a password first', async t => {
-    const { email, login } = known(site)
+    const { email, login } = addVerifiedUser(site)
     const ana = new Client(t, site.server)
-    await enter(t, site, ana, login)
+    await signInViaProvider(t, site, ana, login)
     for (const path of ['/conta', '/conta/apagar', '/conta/tokens']) {
       await ana.get(path)
-      assert.ok(visibleText(ana.page).includes(say('openid.noPassword')), path)
+      assert.ok(visibleText(ana.page).includes(translate('openid.noPassword')), path)
       assert.equal(ana.hidden('password'), undefined, path)
       assert.ok(findTags(ana.page, 'a').some(({ href }) => href === '/conta/openid'))
     }
-    const chosen = 'uma frase nova e comprida'
-    const form = { new_password: chosen, new_password_again: chosen }
+    const newPassword = 'uma frase nova e comprida'
+    const form = { new_password: newPassword, new_password_again: newPassword }
     await ana.get('/conta/openid')
     await ana.post('/conta/openid/palavra-passe', form)
     await ana.get('/conta/openid')
-    assert.ok(visibleText(ana.page).includes(say('openid.choose.first', { name })), 'not without the provider')
+    assert.ok(visibleText(ana.page).includes(translate('openid.choose.first', { name })), 'not without the provider')
 
-    const { reply } = await enter(t, site, ana, login, { from: '/conta/openid/entrar' })
-    assert.equal(reply.headers.location, '/conta/openid')
+    const { response } = await signInViaProvider(t, site, ana, login, { from: '/conta/openid/entrar' })
+    assert.equal(response.headers.location, '/conta/openid')
     await ana.get('/conta/openid')
     assert.equal((await ana.post('/conta/openid/palavra-passe', { ...form, new_password_again: 'x' })).status, 400)
     assert.equal((await ana.post('/conta/openid/palavra-passe', form)).status, 303)
-    await new Client(t, site.server).login({ email, password: chosen })
+    await new Client(t, site.server).login({ email, password: newPassword })
 
     await ana.get('/conta/apagar')
-    assert.equal((await ana.post('/conta/apagar', { password: chosen })).headers.location, '/')
-    const again = new Client(t, site.server)
-    await enter(t, site, again, login)
-    assert.deepEqual(await again.items(), [], 'another account')
+    assert.equal((await ana.post('/conta/apagar', { password: newPassword })).headers.location, '/')
+    const secondClient = new Client(t, site.server)
+    await signInViaProvider(t, site, secondClient, login)
+    assert.deepEqual(await secondClient.items(), [], 'another account')
   })
 })
 
@@ -237,29 +237,29 @@ describe('signing in by OpenID Connect', () => {
 
   test('does not begin from another site', async t => {
     const client = new Client(t, site.server)
-    const reply = await client.get('/login/openid?next=%2Flistas%2F', { 'sec-fetch-site': 'cross-site' })
-    assert.equal(reply.headers.location, '/login?next=%2Flistas%2F')
+    const response = await client.get('/login/openid?next=%2Flistas%2F', { 'sec-fetch-site': 'cross-site' })
+    assert.equal(response.headers.location, '/login?next=%2Flistas%2F')
     assert.equal(findPendingCookie(client), undefined)
   })
 
   test('leads nowhere but to this site', async t => {
     const client = new Client(t, site.server)
     const from = `/login/openid?next=${encodeURIComponent('//evil.example')}`
-    const { reply } = await enter(t, site, client, known(site).login, { from })
-    assert.equal(reply.headers.location, '/carrinho/')
+    const { response } = await signInViaProvider(t, site, client, addVerifiedUser(site).login, { from })
+    assert.equal(response.headers.location, '/carrinho/')
   })
 
   test('takes what was typed along, and of more than a browser keeps the page alone', async t => {
-    const typed = `/carrinho/novo?note=${'ma%C3%A7%C3%A3s+'.repeat(200)}`
+    const withInput = `/carrinho/novo?note=${'ma%C3%A7%C3%A3s+'.repeat(200)}`
     const random = randomBytes(2900).toString('base64url')
     for (const [next, expected] of [
-      [typed, typed],
+      [withInput, withInput],
       [`/carrinho/novo?note=${random}`, '/carrinho/novo']
     ] as const) {
       const from = `/login/openid?next=${encodeURIComponent(next)}`
       const client = new Client(t, site.server)
-      const { reply } = await enter(t, site, client, known(site).login, { from })
-      assert.equal(reply.headers.location, expected)
+      const { response } = await signInViaProvider(t, site, client, addVerifiedUser(site).login, { from })
+      assert.equal(response.headers.location, expected)
     }
   })
 
@@ -269,50 +269,53 @@ describe('signing in by OpenID Connect', () => {
     for (const email_verified of [false, undefined]) {
       const login = site.provider.add(`${email} ${email_verified}`, { email, email_verified })
       const client = new Client(t, site.server)
-      const { reply } = await enter(t, site, client, login)
-      await assertToldAtLogin(client, reply.headers.location, say('openid.unverified', { name }))
+      const { response } = await signInViaProvider(t, site, client, login)
+      await assertLoginPageShows(client, response.headers.location, translate('openid.unverified', { name }))
     }
   })
 
   test('asks for an e-mail address if the provider sends none', async t => {
     const client = new Client(t, site.server)
-    const { reply } = await enter(t, site, client, site.provider.add('nobody', { name: 'Rui' }))
-    assert.equal(reply.headers.location, '/login/openid/email')
+    const { response } = await signInViaProvider(t, site, client, site.provider.add('nobody', { name: 'Rui' }))
+    assert.equal(response.headers.location, '/login/openid/email')
     assert.equal(await client.isSignedIn(), false)
   })
 
   test('ends at the login for who cancels it there', async t => {
     const client = new Client(t, site.server)
-    const { reply } = await enter(t, site, client, known(site).login, { cancels: true })
-    await assertToldAtLogin(client, reply.headers.location, say('openid.cancelled', { name }))
+    const { response } = await signInViaProvider(t, site, client, addVerifiedUser(site).login, { cancels: true })
+    await assertLoginPageShows(client, response.headers.location, translate('openid.cancelled', { name }))
   })
 
   test('takes an answer once, in the browser that asked, and not after its time', async t => {
-    const { login } = known(site)
-    const stale = say('openid.stale', { name })
+    const { login } = addVerifiedUser(site)
+    const staleMessage = translate('openid.stale', { name })
     const client = new Client(t, site.server)
     const { headers } = await client.get('/login/openid')
-    const kept = findPendingCookie(client) ?? assert.fail('no cookie was set')
-    const path = await answerAtProvider(t, site.provider, String(headers.location), { login })
+    const pendingCookie = findPendingCookie(client) ?? assert.fail('no cookie was set')
+    const path = await completeProviderLogin(t, site.provider, String(headers.location), { login })
 
-    const stranger = new Client(t, site.server)
-    await assertToldAtLogin(stranger, (await stranger.get(path)).headers.location, stale)
-    await stranger.get('/login/openid')
-    await assertToldAtLogin(stranger, (await stranger.get(path)).headers.location, stale)
+    const otherClient = new Client(t, site.server)
+    await assertLoginPageShows(otherClient, (await otherClient.get(path)).headers.location, staleMessage)
+    await otherClient.get('/login/openid')
+    await assertLoginPageShows(otherClient, (await otherClient.get(path)).headers.location, staleMessage)
 
     assert.equal((await client.get(path)).headers.location, '/carrinho/')
     assert.equal((await client.get(path)).headers.location, '/carrinho/', 'who went back is in still')
     const thief = new Client(t, site.server)
-    thief.cookies.set(...kept)
-    await assertToldAtLogin(thief, (await thief.get(path)).headers.location, stale)
+    thief.cookies.set(...pendingCookie)
+    await assertLoginPageShows(thief, (await thief.get(path)).headers.location, staleMessage)
 
-    const late = new Client(t, site.server)
-    const asked = await late.get('/login/openid')
-    const [cookie, value] = findPendingCookie(late) ?? assert.fail('no cookie was set')
+    const lateClient = new Client(t, site.server)
+    const redirect = await lateClient.get('/login/openid')
+    const [cookie, value] = findPendingCookie(lateClient) ?? assert.fail('no cookie was set')
     const pending = JSON.parse(inflateRawSync(Buffer.from(value.replace(/\..*/, ''), 'base64url')).toString()).kept
-    late.cookies.set(cookie, openIdCookie([sessionSecret]).write(pending, Date.now() - 15 * 60_000))
-    const answer = await answerAtProvider(t, site.provider, String(asked.headers.location), { login })
-    await assertToldAtLogin(late, (await late.get(answer)).headers.location, stale)
+    lateClient.cookies.set(
+      cookie,
+      createOpenIdFlowCookie([TEST_SESSION_SECRET]).encode(pending, Date.now() - 15 * 60_000)
+    )
+    const callbackPath = await completeProviderLogin(t, site.provider, String(redirect.headers.location), { login })
+    await assertLoginPageShows(lateClient, (await lateClient.get(callbackPath)).headers.location, staleMessage)
   })
 
   test('finishes a sign-in whose cookie has the name that release 5be4ddd used', async t => {
@@ -321,14 +324,16 @@ describe('signing in by OpenID Connect', () => {
     const [cookie, value] = findPendingCookie(client) ?? assert.fail('no cookie was set')
     client.cookies.delete(cookie)
     client.cookies.set(COOKIE, value)
-    const path = await answerAtProvider(t, site.provider, String(headers.location), { login: known(site).login })
+    const path = await completeProviderLogin(t, site.provider, String(headers.location), {
+      login: addVerifiedUser(site).login
+    })
     assert.equal((await client.get(path)).headers.location, '/carrinho/')
   })
 
   test('counts wrong passwords of who joins an account as those of any login', async t => {
     const ana = await signedIn(t, site.server)
     const client = new Client(t, site.server)
-    await enter(t, site, client, known(site, ana.account.email).login)
+    await signInViaProvider(t, site, client, addVerifiedUser(site, ana.account.email).login)
     await client.get('/login/openid/join')
     const statuses = []
     for (let guess = 0; guess < 6; guess++) {
@@ -339,19 +344,21 @@ describe('signing in by OpenID Connect', () => {
   })
 
   test('does not give another account’s user of the provider away', async t => {
-    const { login } = known(site)
-    await enter(t, site, new Client(t, site.server), login)
+    const { login } = addVerifiedUser(site)
+    await signInViaProvider(t, site, new Client(t, site.server), login)
     const ana = await signedIn(t, site.server)
-    const { reply } = await enter(t, site, ana, login, { from: '/conta/openid/entrar' })
-    assert.equal(reply.headers.location, '/conta/openid')
+    const { response } = await signInViaProvider(t, site, ana, login, { from: '/conta/openid/entrar' })
+    assert.equal(response.headers.location, '/conta/openid')
     await ana.get('/conta/openid')
-    assert.ok(visibleText(ana.page).includes(say('openid.others', { name })))
+    assert.ok(visibleText(ana.page).includes(translate('openid.others', { name })))
   })
 
   test('connects no account but the one whose page it began at', async t => {
     const ana = await signedIn(t, site.server)
     const { headers } = await ana.get('/conta/openid/entrar')
-    const path = await answerAtProvider(t, site.provider, String(headers.location), { login: known(site).login })
+    const path = await completeProviderLogin(t, site.provider, String(headers.location), {
+      login: addVerifiedUser(site).login
+    })
     await ana.logout()
     const rui = await ana.signup()
     assert.equal((await ana.get(path)).headers.location, '/login?next=%2Fconta%2Fopenid')
@@ -360,12 +367,12 @@ describe('signing in by OpenID Connect', () => {
   })
 
   test('says nothing of anybody in the log', async t => {
-    const from = site.other.logs.length
-    const { email, login } = known(site)
+    const logOffset = site.other.logs.length
+    const { email, login } = addVerifiedUser(site)
     const client = new Client(t, site.server)
-    const { path } = await enter(t, site, client, login)
+    const { path } = await signInViaProvider(t, site, client, login)
     const code = new URL(path, site.server.url).searchParams.get('code') ?? ''
-    const lines = site.other.logs.slice(from)
+    const lines = site.other.logs.slice(logOffset)
     assert.ok(lines.some(line => line.includes('"event":"signup"') && line.includes('"by":"openid"')))
     for (const secret of [email, code, String(site.provider.env.OIDC_CLIENT_SECRET)]) {
       assert.ok(secret.length > 10)
@@ -381,16 +388,16 @@ describe('with SIGNUP=closed, signing in by OpenID Connect', () => {
   const site = openIdSite('sqlite', { SIGNUP: 'closed' })
 
   test('makes an account for who was invited alone', async t => {
-    const { login } = known(site)
+    const { login } = addVerifiedUser(site)
     const client = new Client(t, site.server)
-    const { reply } = await enter(t, site, client, login)
-    await assertToldAtLogin(client, reply.headers.location, say('openid.closed'))
+    const { response } = await signInViaProvider(t, site, client, login)
+    await assertLoginPageShows(client, response.headers.location, translate('openid.closed'))
 
     const owner = new Client(t, site.server)
-    await owner.login(await flaskAccount(site.database))
-    const link = await invite(owner)
+    await owner.login(await insertLegacyAccount(site.database))
+    const link = await createInvitationLink(owner)
     const from = `/login/openid?next=${encodeURIComponent(link)}`
-    assert.equal((await enter(t, site, client, login, { from })).reply.headers.location, link)
+    assert.equal((await signInViaProvider(t, site, client, login, { from })).response.headers.location, link)
     assert.equal(await client.isSignedIn(), true)
   })
 })
@@ -412,22 +419,22 @@ describe('a provider that does not answer', () => {
   test('is said at the login, and holds up nobody else', async t => {
     const ana = await signedIn(t, site.server)
     const client = new Client(t, site.server)
-    const away = say('openid.away', { name })
-    await assertToldAtLogin(client, (await client.get('/login/openid')).headers.location, away)
+    const unavailableMessage = translate('openid.away', { name })
+    await assertLoginPageShows(client, (await client.get('/login/openid')).headers.location, unavailableMessage)
 
-    const silent = createServer()
-    const asked = once(silent, 'connection')
-    await new Promise<void>(resolve => silent.listen(port, '127.0.0.1', resolve))
-    t.after(() => silent.close())
-    let isAnswered = false
-    const waiting = client.get('/login/openid').finally(() => {
-      isAnswered = true
+    const unresponsive = createServer()
+    const connected = once(unresponsive, 'connection')
+    await new Promise<void>(resolve => unresponsive.listen(port, '127.0.0.1', resolve))
+    t.after(() => unresponsive.close())
+    let hasResponded = false
+    const pending = client.get('/login/openid').finally(() => {
+      hasResponded = true
     })
-    const [socket] = await asked
+    const [socket] = await connected
     await new Client(t, site.server).login(ana.account)
-    assert.equal(isAnswered, false)
+    assert.equal(hasResponded, false)
     // Otherwise it is waited for until that takes too long.
-    if (isFast) socket.destroy()
-    await assertToldAtLogin(client, (await waiting).headers.location, away)
+    if (isQuickRun) socket.destroy()
+    await assertLoginPageShows(client, (await pending).headers.location, unavailableMessage)
   })
 })

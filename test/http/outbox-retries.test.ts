@@ -1,32 +1,32 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { type TestContext, test } from 'node:test'
-import { invite, join } from '../helper/invitations.ts'
+import { createInvitationLink, joinList } from '../helper/invitations.ts'
 import { Client, forEachEngine, sharedSite, signedIn } from '../helper.ts'
 
 forEachEngine('a request of the browser’s outbox', engine => {
   const site = sharedSite(engine)
-  const accountOf = ({ page }: Client) => /data-user="(\d+)"/.exec(page)?.[1] ?? 'guest'
+  const getAccountId = ({ page }: Client) => /data-user="(\d+)"/.exec(page)?.[1] ?? 'guest'
 
   /** Returns a function that sends the same request each time. */
-  function entry(client: Client, path: string, fields: Record<string, string>) {
+  function createSender(client: Client, path: string, fields: Record<string, string>) {
     const operation = randomUUID()
     return async () => {
-      const headers = { accept: 'application/json', 'x-account': accountOf(client) }
-      const reply = await client.post(path, { ...fields, operation }, headers)
-      return { code: reply.status, ...(reply.json() as Record<string, unknown>) } as Record<string, unknown>
+      const headers = { accept: 'application/json', 'x-account': getAccountId(client) }
+      const response = await client.post(path, { ...fields, operation }, headers)
+      return { code: response.status, ...(response.json() as Record<string, unknown>) } as Record<string, unknown>
     }
   }
 
-  async function withEggs(t: TestContext) {
+  async function signInWithEggs(t: TestContext) {
     const ana = await signedIn(t, site.server)
     await ana.addItem({ tipo: 'ovos', quantidade: 2 })
     return { ana, id: String((await ana.items())[0]?.id) }
   }
 
   test('its retry reports a quantity that was not added, as the first response did', async t => {
-    const { ana, id } = await withEggs(t)
-    const send = entry(ana, '/carrinho/', { entry: '12 ovos\ndoce' })
+    const { ana, id } = await signInWithEggs(t)
+    const send = createSender(ana, '/carrinho/', { entry: '12 ovos\ndoce' })
     const [first, retry] = [await send(), await send()]
     assert.equal(retry.status, 'already')
     assert.equal(first.quantityDropped, true)
@@ -36,11 +36,11 @@ forEachEngine('a request of the browser’s outbox', engine => {
   })
 
   test('a late duplicate of an addition that changed nothing does not untick the item', async t => {
-    const { ana, id } = await withEggs(t)
-    const send = entry(ana, '/carrinho/', { entry: 'ovos' })
+    const { ana, id } = await signInWithEggs(t)
+    const send = createSender(ana, '/carrinho/', { entry: 'ovos' })
     const first = await send()
     assert.deepEqual([first.status, first.version], ['again', undefined])
-    await entry(ana, '/carrinho/marcar', { done: id })()
+    await createSender(ana, '/carrinho/marcar', { done: id })()
     assert.deepEqual(await send(), first)
     assert.deepEqual(
       (await ana.items()).map(item => 'done' in item && item.done),
@@ -50,40 +50,48 @@ forEachEngine('a request of the browser’s outbox', engine => {
   })
 
   test('a writer who became a reader learns that earlier changes were saved, and can make no new ones', async t => {
-    const { ana, id } = await withEggs(t)
+    const { ana, id } = await signInWithEggs(t)
     const rui = await signedIn(t, site.server)
-    const base = await join(ana, rui)
+    const base = await joinList(ana, rui)
     await rui.get(`${base}/`)
-    const seen = { seen_product_type: 'ovos', seen_quantity: '3', seen_local: 'Mercado' }
+    const seenFields = { seen_product_type: 'ovos', seen_quantity: '3', seen_local: 'Mercado' }
     const sends = [
-      entry(rui, `${base}/`, { entry: 'doce' }),
-      entry(rui, `${base}/quantidade`, { step: `${id}:1000` }),
-      entry(rui, `${base}/artigo/${id}`, { ...seen, product_type: 'ovos', quantity: '6', local: 'Mercado' })
+      createSender(rui, `${base}/`, { entry: 'doce' }),
+      createSender(rui, `${base}/quantidade`, { step: `${id}:1000` }),
+      createSender(rui, `${base}/artigo/${id}`, {
+        ...seenFields,
+        product_type: 'ovos',
+        quantity: '6',
+        local: 'Mercado'
+      })
     ]
     for (const send of sends) assert.ok(Number((await send()).code) < 300)
     const operation = randomUUID()
     await rui.post(`${base}/marcar`, { operation, done: id }, { accept: 'application/json' })
-    await ana.post('/carrinho/partilhar/papel', { id: accountOf(rui), role: 'reader' })
+    await ana.post('/carrinho/partilhar/papel', { id: getAccountId(rui), role: 'reader' })
     const before = await ana.items()
 
     for (const send of sends) assert.equal((await send()).status, 'already')
-    assert.equal((await entry(rui, `${base}/marcar`, { open: id })()).code, 403)
+    assert.equal((await createSender(rui, `${base}/marcar`, { open: id })()).code, 403)
     // A used key opens nothing, whether it is stored as it is or combined with the action.
     for (const form of [{}, { boxes: '1', was: `${id}:1` }] as Record<string, string>[]) {
-      const reply = await rui.post(`${base}/apagar`, { operation, id, ...form }, { accept: 'application/json' })
-      assert.ok(reply.status >= 400, reply.text)
+      const response = await rui.post(`${base}/apagar`, { operation, id, ...form }, { accept: 'application/json' })
+      assert.ok(response.status >= 400, response.text)
     }
     assert.deepEqual(await ana.items(), before)
   })
 
   test('a guest’s tick is saved once, and only with a link that may write', async t => {
-    const { ana, id } = await withEggs(t)
+    const { ana, id } = await signInWithEggs(t)
     const guest = new Client(t, site.server)
-    const [writing, reading] = [await invite(ana, { guest: '1' }), await invite(ana, { guest: '1', role: 'reader' })]
-    assert.doesNotMatch((await guest.get(writing)).text, /rel="manifest"/)
-    assert.equal((await entry(guest, `${reading}/marcar`, { done: id })()).code, 403)
-    assert.equal((await guest.postRaw(`${writing}/marcar`, { done: id }, { accept: 'application/json' })).status, 403)
-    const send = entry(guest, `${writing}/marcar`, { done: id })
+    const [writeLink, readLink] = [
+      await createInvitationLink(ana, { guest: '1' }),
+      await createInvitationLink(ana, { guest: '1', role: 'reader' })
+    ]
+    assert.doesNotMatch((await guest.get(writeLink)).text, /rel="manifest"/)
+    assert.equal((await createSender(guest, `${readLink}/marcar`, { done: id })()).code, 403)
+    assert.equal((await guest.postRaw(`${writeLink}/marcar`, { done: id }, { accept: 'application/json' })).status, 403)
+    const send = createSender(guest, `${writeLink}/marcar`, { done: id })
     assert.deepEqual([(await send()).status, (await send()).status], ['done', 'already'])
     assert.deepEqual(
       (await ana.items()).map(item => 'done' in item && item.done),

@@ -4,7 +4,7 @@ import {
   Client,
   findTags,
   forEachEngine,
-  ownProcess,
+  needsOwnProcess,
   request,
   sharedSite,
   signedIn,
@@ -17,7 +17,7 @@ forEachEngine('health and identity', engine => {
 
   test('every answer names the web server and the request', async t => {
     const client = await signedIn(t, site.server)
-    const seen = new Set<string>()
+    const requestIds = new Set<string>()
     for (const path of [
       '/',
       '/login',
@@ -33,44 +33,44 @@ forEachEngine('health and identity', engine => {
       assert.equal(headers['x-served-by'], site.server.name, path)
       const id = String(headers['x-request-id'] ?? '')
       assert.ok(id.length > 0, path)
-      assert.ok(!seen.has(id), 'no two requests share an id')
-      seen.add(id)
+      assert.ok(!requestIds.has(id), 'no two requests share an id')
+      requestIds.add(id)
     }
   })
 
   test('answers that read the database name its node and the time spent in it', async t => {
     const client = await signedIn(t, site.server)
-    for (const reply of [
+    for (const response of [
       await client.get('/carrinho/'),
       await client.getJson('/carrinho/'),
       await client.get('/conta')
     ]) {
-      assert.ok(reply.headers['x-database-node'])
-      assert.match(String(reply.headers['server-timing']), /db[^,]*;dur=[\d.]+/)
+      assert.ok(response.headers['x-database-node'])
+      assert.match(String(response.headers['server-timing']), /db[^,]*;dur=[\d.]+/)
     }
     const { headers } = await client.get('/health/live')
     assert.equal(headers['x-database-node'], undefined)
   })
 
-  test("a trusted balancer's request id is kept, another's is not", ownProcess, async t => {
+  test("a trusted balancer's request id is kept, another's is not", needsOwnProcess, async t => {
     const headers = { 'x-request-id': 'balancer-42' }
     const trusted = await request(site.server.url, { headers })
     assert.equal(trusted.headers['x-request-id'], 'balancer-42')
-    const alone = await startServer(t, { ...site.database.env, TRUST_PROXY: '' })
-    const other = await request(alone.url, { headers })
+    const untrusting = await startServer(t, { ...site.database.env, TRUST_PROXY: '' })
+    const other = await request(untrusting.url, { headers })
     assert.ok(other.headers['x-request-id'])
     assert.notEqual(other.headers['x-request-id'], 'balancer-42')
   })
 
   test('a request id with line breaks or markup in it is not repeated', async () => {
-    const reply = await request(site.server.url, { headers: { 'x-request-id': '<b>1</b>' } })
-    assert.ok(!String(reply.headers['x-request-id']).includes('<'))
+    const response = await request(site.server.url, { headers: { 'x-request-id': '<b>1</b>' } })
+    assert.ok(!String(response.headers['x-request-id']).includes('<'))
   })
 
   test('/whoami tells who answered', async () => {
-    const reply = await request(`${site.server.url}/whoami`)
-    assert.equal(reply.status, 200)
-    const whoami = reply.json() as Record<string, unknown>
+    const response = await request(`${site.server.url}/whoami`)
+    assert.equal(response.status, 200)
+    const whoami = response.json() as Record<string, unknown>
     assert.equal(whoami.server, site.server.name)
     assert.match(String(whoami.address), /127\.0\.0\.1/)
     assert.ok(Math.abs(Date.parse(String(whoami.time)) - Date.now()) < 10 * 60_000, `time: ${whoami.time}`)
@@ -78,16 +78,16 @@ forEachEngine('health and identity', engine => {
     assert.equal(typeof whoami.uptimeSeconds, 'number')
     const database = whoami.database as Record<string, unknown>
     const names = { sqlite: 'sqlite', mariadb: 'mysql', postgres: 'postgres' }
-    const spoken = engine === 'mariadb' ? ['mysql', 'mariadb'] : [names[engine]]
-    assert.ok(spoken.includes(String(database.engine).toLowerCase()), `engine: ${database.engine}`)
+    const engineNames = engine === 'mariadb' ? ['mysql', 'mariadb'] : [names[engine]]
+    assert.ok(engineNames.includes(String(database.engine).toLowerCase()), `engine: ${database.engine}`)
     assert.ok(database.node)
     assert.ok(database.role)
   })
 
   test('/servidor shows it to a person', async () => {
-    const reply = await request(`${site.server.url}/servidor`, { headers: { accept: 'text/html' } })
-    assert.equal(reply.status, 200)
-    const text = visibleText(reply.text)
+    const response = await request(`${site.server.url}/servidor`, { headers: { accept: 'text/html' } })
+    assert.equal(response.status, 200)
+    const text = visibleText(response.text)
     assert.ok(text.includes(site.server.name))
     assert.ok(text.includes('127.0.0.1'))
     assert.match(text, /\d\d:\d\d/)
@@ -95,10 +95,10 @@ forEachEngine('health and identity', engine => {
 
   test('it is live and ready, and /health is the same as /health/ready', async () => {
     for (const path of ['/health/live', '/health/ready', '/health']) {
-      const reply = await request(`${site.server.url}${path}`)
-      assert.equal(reply.status, 200, path)
-      assert.match(reply.headers['content-type'] ?? '', /application\/json/)
-      assert.ok((reply.json() as { status: string }).status, path)
+      const response = await request(`${site.server.url}${path}`)
+      assert.equal(response.status, 200, path)
+      assert.match(response.headers['content-type'] ?? '', /application\/json/)
+      assert.ok((response.json() as { status: string }).status, path)
     }
   })
 
@@ -106,22 +106,22 @@ forEachEngine('health and identity', engine => {
     const client = await signedIn(t, site.server)
     await client.addItem({ tipo: 'Batatas' })
     await client.get('/carrinho/?before=12345')
-    const reply = await request(`${site.server.url}/metrics`)
-    assert.equal(reply.status, 200)
-    assert.match(reply.headers['content-type'] ?? '', /text\/plain/)
-    assert.match(reply.text, /^# TYPE \w+ (counter|gauge|histogram)/m)
+    const response = await request(`${site.server.url}/metrics`)
+    assert.equal(response.status, 200)
+    assert.match(response.headers['content-type'] ?? '', /text\/plain/)
+    assert.match(response.text, /^# TYPE \w+ (counter|gauge|histogram)/m)
     // Without the figures: any digits may come in one.
-    const told = reply.text.replace(/^([^#\n].*) \S+$/gm, '$1')
-    assert.match(told, /^process_cpu_seconds_total(\{[^}]*\})?$/m)
-    for (const secret of [client.account.email, 'Batatas', '12345']) assert.ok(!told.includes(secret), secret)
+    const withoutValues = response.text.replace(/^([^#\n].*) \S+$/gm, '$1')
+    assert.match(withoutValues, /^process_cpu_seconds_total(\{[^}]*\})?$/m)
+    for (const secret of [client.account.email, 'Batatas', '12345']) assert.ok(!withoutValues.includes(secret), secret)
   })
 
-  test('metrics can be kept for who has the token', ownProcess, async t => {
+  test('metrics can be kept for who has the token', needsOwnProcess, async t => {
     const token = 'a-token-of-many-letters'
     const server = await startServer(t, { ...site.database.env, METRICS_TOKEN: token })
     const get = (authorization?: string) =>
       request(`${server.url}/metrics?token=${token}`, { headers: authorization === undefined ? {} : { authorization } })
-    for (const wrong of [
+    for (const invalid of [
       undefined,
       '',
       token,
@@ -133,17 +133,17 @@ forEachEngine('health and identity', engine => {
       `Basic ${token}`,
       `Basic ${Buffer.from(`metrics:${token}`).toString('base64')}`
     ]) {
-      const reply = await get(wrong)
-      assert.equal(reply.status, 401, wrong)
-      assert.match(reply.headers['www-authenticate'] ?? '', /^Bearer/)
-      assert.equal(reply.headers['cache-control'], 'no-store')
-      assert.ok(!reply.text.includes('carrinho_ready'), wrong)
+      const response = await get(invalid)
+      assert.equal(response.status, 401, invalid)
+      assert.match(response.headers['www-authenticate'] ?? '', /^Bearer/)
+      assert.equal(response.headers['cache-control'], 'no-store')
+      assert.ok(!response.text.includes('carrinho_ready'), invalid)
     }
-    for (const right of [`Bearer ${token}`, `bearer ${token}`]) {
-      const reply = await get(right)
-      assert.equal(reply.status, 200, right)
-      assert.match(reply.text, /^carrinho_ready/m)
-      assert.equal(reply.headers['cache-control'], 'no-store')
+    for (const valid of [`Bearer ${token}`, `bearer ${token}`]) {
+      const response = await get(valid)
+      assert.equal(response.status, 200, valid)
+      assert.match(response.text, /^carrinho_ready/m)
+      assert.equal(response.headers['cache-control'], 'no-store')
     }
     assert.equal((await request(`${server.url}/health/ready`)).status, 200, 'health needs none')
     assert.ok(!server.logs.join('\n').includes(token))
@@ -209,9 +209,9 @@ forEachEngine(
         ...findTags(text, 'link').map(link => link.href),
         ...findTags(text, 'script').map(script => script.src)
       ]
-      const styles = files.filter(file => /\.(css|js)$/.test(file ?? ''))
-      assert.ok(styles.length >= 2, `found ${files}`)
-      for (const file of styles) {
+      const assets = files.filter(file => /\.(css|js)$/.test(file ?? ''))
+      assert.ok(assets.length >= 2, `found ${files}`)
+      for (const file of assets) {
         const { status, headers } = await client.get(String(file))
         assert.equal(status, 200, file)
         assert.match(String(headers['cache-control']), /max-age=31536000/, file)
@@ -232,17 +232,17 @@ forEachEngine(
         )
         let bytes = page.bytes
         for (const file of files) {
-          const reply = await client.get(String(file), { 'accept-encoding': encoding })
-          assert.equal(reply.status, 200, file)
-          bytes += reply.bytes
-          if (/\.(css|js)$/.test(String(file))) assert.equal(reply.headers['content-encoding'], encoding, file)
+          const response = await client.get(String(file), { 'accept-encoding': encoding })
+          assert.equal(response.status, 200, file)
+          bytes += response.bytes
+          if (/\.(css|js)$/.test(String(file))) assert.equal(response.headers['content-encoding'], encoding, file)
         }
         assert.ok(bytes < 60_000, `${encoding}: ${bytes} bytes`)
       }
     })
 
     test("the language is the browser's, until a person chooses one", async t => {
-      const lang = (html: string) => findTags(html, 'html')[0]?.lang ?? ''
+      const getLang = (html: string) => findTags(html, 'html')[0]?.lang ?? ''
       for (const [accept, expected] of [
         ['pt-PT,pt;q=0.9', /^pt/],
         ['en-US,en;q=0.5', /^en/],
@@ -252,14 +252,14 @@ forEachEngine(
       ] as const) {
         const client = new Client(t, site.server)
         const { text } = await client.get('/login', { 'accept-language': accept })
-        assert.match(lang(text), expected, accept)
+        assert.match(getLang(text), expected, accept)
       }
       const client = new Client(t, site.server)
       await client.get('/login', { 'accept-language': 'pt' })
-      const reply = await client.post('/idioma', { lang: 'en', next: '/login' })
-      assert.equal(reply.status, 303)
-      assert.equal(reply.headers.location, '/login')
-      assert.match(lang((await client.get('/login', { 'accept-language': 'pt' })).text), /^en/)
+      const response = await client.post('/idioma', { lang: 'en', next: '/login' })
+      assert.equal(response.status, 303)
+      assert.equal(response.headers.location, '/login')
+      assert.match(getLang((await client.get('/login', { 'accept-language': 'pt' })).text), /^en/)
     })
 
     test('choosing a language leads nowhere else and takes only languages there are', async t => {
@@ -275,10 +275,10 @@ forEachEngine(
         ['__proto__', '/']
       ] as const) {
         await client.get('/login')
-        const reply = await client.post('/idioma', { lang, next })
-        assert.ok([303, 400].includes(reply.status), `${lang} ${next} answered ${reply.status}`)
-        if (reply.status === 303) {
-          assert.equal(new URL(reply.headers.location ?? '', site.server.url).origin, site.server.url)
+        const response = await client.post('/idioma', { lang, next })
+        assert.ok([303, 400].includes(response.status), `${lang} ${next} returned ${response.status}`)
+        if (response.status === 303) {
+          assert.equal(new URL(response.headers.location ?? '', site.server.url).origin, site.server.url)
         }
         assert.equal((await client.get('/')).status, 200)
       }
@@ -287,16 +287,16 @@ forEachEngine(
     test('a confirmation is shown once, after the redirect', async t => {
       const client = await signedIn(t, site.server)
       await client.addItem({ tipo: 'Alfarroba' })
-      const note = /class="note/
-      assert.match((await client.get('/carrinho/')).text, note)
-      assert.doesNotMatch((await client.get('/carrinho/')).text, note)
+      const flashPattern = /class="note/
+      assert.match((await client.get('/carrinho/')).text, flashPattern)
+      assert.doesNotMatch((await client.get('/carrinho/')).text, flashPattern)
     })
 
     test('HEAD gets the headers of a page', async () => {
-      const reply = await request(site.server.url, { method: 'HEAD' })
-      assert.equal(reply.status, 200)
-      assert.equal(reply.bytes, 0)
-      assert.equal(reply.headers['x-served-by'], site.server.name)
+      const response = await request(site.server.url, { method: 'HEAD' })
+      assert.equal(response.status, 200)
+      assert.equal(response.bytes, 0)
+      assert.equal(response.headers['x-served-by'], site.server.name)
     })
   },
   ['sqlite']

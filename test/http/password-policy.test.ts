@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import argon2 from 'argon2'
-import { type Language, languages, type MessageKey, translator } from '../../src/i18n/index.ts'
-import { Client, cli, findInput, newAccount, ownProcess, sharedSite, signedIn, visibleText } from '../helper.ts'
+import { getTranslatorForLanguage, type Language, type MessageKey, SUPPORTED_LANGUAGES } from '../../src/i18n/index.ts'
+import { Client, findInput, needsOwnProcess, newAccount, runCli, sharedSite, signedIn, visibleText } from '../helper.ts'
 
 /** Each with what is wrong with it, for an account as `newAccount` makes them. */
-const weak: [password: string, key: MessageKey][] = [
+const weakPasswords: [password: string, key: MessageKey][] = [
   ['password123', 'field.passwordCommon'],
   ['PASSWORD123', 'field.passwordCommon'],
   ['palavra-passe', 'field.passwordCommon'],
@@ -17,60 +17,65 @@ const weak: [password: string, key: MessageKey][] = [
 describe('a weak password', () => {
   const site = sharedSite('sqlite')
 
-  for (const language of languages) {
+  for (const language of SUPPORTED_LANGUAGES) {
     test(`is refused at its field when somebody signs up, in ${language}`, async t => {
       const account = newAccount()
-      for (const [password, key] of [...weak, [account.email, 'field.passwordOwn'] as const]) {
-        const client = await visitor(t, language)
+      for (const [password, key] of [...weakPasswords, [account.email, 'field.passwordOwn'] as const]) {
+        const client = await createClient(t, language)
         await client.get('/signup')
-        const reply = await client.post('/signup', { ...account, password })
-        assertRefused(reply, 'password', password, translator(language)(key))
-        assert.equal(findInput(reply.text, 'email')?.value, account.email, 'what was typed is kept')
+        const response = await client.post('/signup', { ...account, password })
+        assertRejected(response, 'password', password, getTranslatorForLanguage(language)(key))
+        assert.equal(findInput(response.text, 'email')?.value, account.email, 'what was typed is kept')
       }
     })
 
     test(`is refused at its field when somebody changes it, in ${language}`, async t => {
       const client = await signedIn(t, site.server)
       client.cookies.set('carrinho_lang', language)
-      for (const [password, key] of weak) {
+      for (const [password, key] of weakPasswords) {
         await client.get('/conta')
         const form = { password: client.account.password, new_password: password, new_password_again: password }
-        const reply = await client.post('/conta/password', form)
-        assertRefused(reply, 'new_password', password, translator(language)(key))
+        const response = await client.post('/conta/password', form)
+        assertRejected(response, 'new_password', password, getTranslatorForLanguage(language)(key))
       }
       await new Client(t, site.server).login(client.account)
     })
   }
 
-  const visitor = async (t: Parameters<typeof signedIn>[0], language: Language) => {
+  const createClient = async (t: Parameters<typeof signedIn>[0], language: Language) => {
     const client = new Client(t, site.server)
     client.cookies.set('carrinho_lang', language)
     return client
   }
 
-  function assertRefused(reply: { status: number; text: string }, field: string, password: string, said: string): void {
-    assert.equal(reply.status, 400, password)
-    const input = findInput(reply.text, field)
+  function assertRejected(
+    response: { status: number; text: string },
+    field: string,
+    password: string,
+    message: string
+  ): void {
+    assert.equal(response.status, 400, password)
+    const input = findInput(response.text, field)
     assert.equal(input?.['aria-invalid'], 'true', password)
     assert.equal(input?.value, '', 'it is not sent back')
-    assert.ok(visibleText(reply.text).includes(said), `${said} for ${password}`)
+    assert.ok(visibleText(response.text).includes(message), `${message} for ${password}`)
   }
 
-  test('is refused by the commands, and says why', ownProcess, async t => {
+  test('is refused by the commands, and says why', needsOwnProcess, async t => {
     const account = newAccount()
-    const add = ['user', 'add', account.email, '--name', account.name, '--password-stdin']
-    for (const [password, key] of [...weak, [account.email, 'field.passwordOwn'] as const]) {
-      const added = await cli(add, site.database.env, `${password}\n`)
+    const addArgs = ['user', 'add', account.email, '--name', account.name, '--password-stdin']
+    for (const [password, key] of [...weakPasswords, [account.email, 'field.passwordOwn'] as const]) {
+      const added = await runCli(addArgs, site.database.env, `${password}\n`)
       assert.equal(added.code, 2, password)
-      assert.equal(added.stderr.trim(), `password: ${translator('en')(key)}`)
+      assert.equal(added.stderr.trim(), `password: ${getTranslatorForLanguage('en')(key)}`)
       assert.equal(added.stdout, '')
     }
-    assert.equal((await cli(add, site.database.env, account.password)).code, 0)
-    const passwd = ['user', 'passwd', account.email, '--password-stdin']
-    for (const [password, key] of weak) {
-      const set = await cli(passwd, site.database.env, `${password}\n`)
-      assert.equal(set.code, 2, password)
-      assert.equal(set.stderr.trim(), `password: ${translator('en')(key)}`, 'the name is looked up')
+    assert.equal((await runCli(addArgs, site.database.env, account.password)).code, 0)
+    const passwdArgs = ['user', 'passwd', account.email, '--password-stdin']
+    for (const [password, key] of weakPasswords) {
+      const result = await runCli(passwdArgs, site.database.env, `${password}\n`)
+      assert.equal(result.code, 2, password)
+      assert.equal(result.stderr.trim(), `password: ${getTranslatorForLanguage('en')(key)}`, 'the name is looked up')
     }
     await new Client(t, site.server).login(account)
   })
@@ -83,9 +88,13 @@ describe('a weak password', () => {
       const browser = new Client(t, site.server)
       await browser.login({ ...client.account, password })
       await browser.get('/conta')
-      const next = 'uma frase nova e comprida'
-      const reply = await browser.post('/conta/password', { password, new_password: next, new_password_again: next })
-      assert.equal(reply.status, 303)
+      const newPassword = 'uma frase nova e comprida'
+      const response = await browser.post('/conta/password', {
+        password,
+        new_password: newPassword,
+        new_password_again: newPassword
+      })
+      assert.equal(response.status, 303)
     }
   })
 })

@@ -1,21 +1,21 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { siteWithMail } from '../helper/mailbox.ts'
+import { sharedSiteWithMail } from '../helper/mailbox.ts'
 import { Client, forEachEngine, newAccount, sharedSite, signedIn, visibleText } from '../helper.ts'
 
-const NEXT = 'uma frase nova e comprida'
+const NEW_PASSWORD = 'uma frase nova e comprida'
 
 forEachEngine('a forgotten password', engine => {
-  const site = siteWithMail(engine)
+  const site = sharedSiteWithMail(engine)
 
   /** Asks on the page that the login leads to. */
-  const ask = async (client: Client, email: string, headers: Record<string, string> = {}) => {
+  const requestReset = async (client: Client, email: string, headers: Record<string, string> = {}) => {
     await client.get('/recuperar', headers)
     return client.post('/recuperar', { email }, headers)
   }
-  const choose = async (client: Client, link: string, password = NEXT, again = password) => {
+  const submitPassword = async (client: Client, link: string, password = NEW_PASSWORD, confirmation = password) => {
     await client.get(link)
-    return client.post(link, { new_password: password, new_password_again: again })
+    return client.post(link, { new_password: password, new_password_again: confirmation })
   }
 
   test('is replaced by a link that comes by mail, and all who were signed in are out', async t => {
@@ -24,142 +24,146 @@ forEachEngine('a forgotten password', engine => {
     const client = new Client(t, site.server)
     await client.get('/login')
     assert.match(client.page, /href="\/recuperar"/)
-    const reply = await ask(client, ` ${email.toUpperCase()}`)
-    assert.equal(reply.status, 303)
-    const link = await site.mailbox.resetLink(email)
+    const response = await requestReset(client, ` ${email.toUpperCase()}`)
+    assert.equal(response.status, 303)
+    const link = await site.mailbox.waitForResetLink(email)
 
     const page = await client.get(link)
     assert.equal(page.status, 200)
     assert.equal(page.headers['referrer-policy'], 'same-origin')
     assert.match(page.headers['cache-control'] ?? '', /no-store/)
     assert.match(visibleText(page.text), new RegExp(email))
-    const saved = await choose(client, link)
+    const saved = await submitPassword(client, link)
     assert.equal(saved.headers.location, '/login')
     assert.match(visibleText((await client.get('/login')).text), /A palavra-passe foi mudada/)
 
     assert.equal(await owner.isSignedIn(), false)
     assert.equal((await client.tryLogin({ email, password })).status, 401)
-    await client.login({ email, password: NEXT })
-    const [, notice] = await site.mailbox.to(email, 2)
+    await client.login({ email, password: NEW_PASSWORD })
+    const [, notice] = await site.mailbox.waitForMails(email, 2)
     assert.equal(notice?.headers.get('subject'), 'A sua palavra-passe foi mudada')
   })
 
   test('is set once, and not by another link of before', async t => {
     const { email } = (await signedIn(t, site.server)).account
     const client = new Client(t, site.server)
-    await ask(client, email)
-    const first = await site.mailbox.resetLink(email)
-    await ask(client, email)
-    const second = await site.mailbox.resetLink(email, 2)
+    await requestReset(client, email)
+    const first = await site.mailbox.waitForResetLink(email)
+    await requestReset(client, email)
+    const second = await site.mailbox.waitForResetLink(email, 2)
     assert.notEqual(first, second)
-    assert.equal((await choose(client, first)).status, 303)
+    assert.equal((await submitPassword(client, first)).status, 303)
     for (const link of [first, second]) {
-      const reply = await choose(client, link, 'outra frase nova e comprida')
-      assert.equal(reply.status, 410)
-      assert.match(visibleText(reply.text), /Já foi usada, ou a palavra-passe mudou entretanto/)
-      assert.match(reply.text, /href="\/recuperar"/)
+      const response = await submitPassword(client, link, 'outra frase nova e comprida')
+      assert.equal(response.status, 410)
+      assert.match(visibleText(response.text), /Já foi usada, ou a palavra-passe mudou entretanto/)
+      assert.match(response.text, /href="\/recuperar"/)
     }
-    await client.login({ email, password: NEXT })
+    await client.login({ email, password: NEW_PASSWORD })
   })
 
   test('is set by one of two who send the form at once', async t => {
     const { email } = (await signedIn(t, site.server)).account
-    const [one, other] = [new Client(t, site.server), new Client(t, site.server)]
-    await ask(one, email)
-    const link = await site.mailbox.resetLink(email)
-    const replies = await Promise.all([choose(one, link), choose(other, link, 'outra frase nova e comprida')])
-    assert.deepEqual(replies.map(({ status }) => status).sort(), [303, 410])
+    const [client, otherClient] = [new Client(t, site.server), new Client(t, site.server)]
+    await requestReset(client, email)
+    const link = await site.mailbox.waitForResetLink(email)
+    const responses = await Promise.all([
+      submitPassword(client, link),
+      submitPassword(otherClient, link, 'outra frase nova e comprida')
+    ])
+    assert.deepEqual(responses.map(({ status }) => status).sort(), [303, 410])
   })
 
   test('is not set by a link that is too old, or that never was', async t => {
     const { email } = (await signedIn(t, site.server)).account
     const client = new Client(t, site.server)
-    await ask(client, email)
-    const link = await site.mailbox.resetLink(email)
+    await requestReset(client, email)
+    const link = await site.mailbox.waitForResetLink(email)
     await site.database.query(`update password_resets set expires_at = ${Date.now() - 1} where closed_at is null`)
-    const old = await choose(client, link)
-    assert.equal(old.status, 410)
-    assert.match(visibleText(old.text), /Passou do prazo/)
-    const wrong = await client.get(`${link.slice(0, -1)}`)
-    assert.equal(wrong.status, 404)
-    assert.match(visibleText(wrong.text), /Não está completa/)
+    const expired = await submitPassword(client, link)
+    assert.equal(expired.status, 410)
+    assert.match(visibleText(expired.text), /Passou do prazo/)
+    const truncated = await client.get(`${link.slice(0, -1)}`)
+    assert.equal(truncated.status, 404)
+    assert.match(visibleText(truncated.text), /Não está completa/)
   })
 
   test('is chosen by the rules of every password, and a refusal uses no link up', async t => {
     const { email } = (await signedIn(t, site.server)).account
     const client = new Client(t, site.server)
-    await ask(client, email)
-    const link = await site.mailbox.resetLink(email)
-    for (const [password, again, said] of [
+    await requestReset(client, email)
+    const link = await site.mailbox.waitForResetLink(email)
+    for (const [password, confirmation, message] of [
       ['curta', 'curta', /É curta/],
       ['palavra-passe', 'palavra-passe', /demasiado comum/],
       [email, email, /demasiado parecida/],
-      [NEXT, 'outra', /Não é igual/]
+      [NEW_PASSWORD, 'outra', /Não é igual/]
     ] as const) {
-      const reply = await choose(client, link, password, again)
-      assert.equal(reply.status, 400)
-      assert.match(visibleText(reply.text), said)
-      assert.ok(!reply.text.includes(`value="${password}"`) || password === email)
+      const response = await submitPassword(client, link, password, confirmation)
+      assert.equal(response.status, 400)
+      assert.match(visibleText(response.text), message)
+      assert.ok(!response.text.includes(`value="${password}"`) || password === email)
     }
-    assert.equal((await choose(client, link)).status, 303)
+    assert.equal((await submitPassword(client, link)).status, 303)
   })
 
   test('is answered alike for an e-mail that nobody has, which gets no mail', async t => {
     const { email } = (await signedIn(t, site.server)).account
-    const stranger = newAccount().email
-    const answers = []
-    for (const address of [email, stranger]) {
+    const unknownEmail = newAccount().email
+    const results = []
+    for (const address of [email, unknownEmail]) {
       const client = new Client(t, site.server)
-      const begin = performance.now()
-      const { status, headers } = await ask(client, address)
-      assert.ok(performance.now() - begin >= 300)
-      answers.push({
+      const startedAt = performance.now()
+      const { status, headers } = await requestReset(client, address)
+      assert.ok(performance.now() - startedAt >= 300)
+      results.push({
         status,
         location: headers.location,
         text: visibleText((await client.get(headers.location ?? '')).text)
       })
     }
-    assert.deepEqual(answers[0], answers[1])
-    await site.mailbox.to(email)
-    assert.ok(!site.mailbox.mails.some(({ to }) => to === stranger))
+    assert.deepEqual(results[0], results[1])
+    await site.mailbox.waitForMails(email)
+    assert.ok(!site.mailbox.mails.some(({ to }) => to === unknownEmail))
   })
 
   test('is asked for five times an hour, and then after a wait, whoever asks and whoever it is', async t => {
     const { email } = (await signedIn(t, site.server)).account
     for (const address of [email, newAccount().email]) {
-      for (let time = 1; time <= 5; time++) assert.equal((await ask(new Client(t, site.server), address)).status, 303)
-      const reply = await ask(new Client(t, site.server), address)
-      assert.equal(reply.status, 429)
-      assert.ok(Number(reply.headers['retry-after']) > 0)
-      assert.match(visibleText(reply.text), /Foram pedidas demasiadas ligações/)
+      for (let attempt = 1; attempt <= 5; attempt++)
+        assert.equal((await requestReset(new Client(t, site.server), address)).status, 303)
+      const response = await requestReset(new Client(t, site.server), address)
+      assert.equal(response.status, 429)
+      assert.ok(Number(response.headers['retry-after']) > 0)
+      assert.match(visibleText(response.text), /Foram pedidas demasiadas ligações/)
     }
-    await site.mailbox.to(email, 5)
+    await site.mailbox.waitForMails(email, 5)
   })
 
   test('lets whoever failed too often in again', async t => {
     const { email } = (await signedIn(t, site.server)).account
     const client = new Client(t, site.server)
-    for (let time = 1; time <= 6; time++) await client.tryLogin({ email, password: 'a wrong guess' })
-    await ask(client, email)
+    for (let attempt = 1; attempt <= 6; attempt++) await client.tryLogin({ email, password: 'a wrong guess' })
+    await requestReset(client, email)
     assert.equal((await client.tryLogin({ email, password: 'a wrong guess' })).status, 429)
-    await choose(client, await site.mailbox.resetLink(email))
-    await client.login({ email, password: NEXT })
+    await submitPassword(client, await site.mailbox.waitForResetLink(email))
+    await client.login({ email, password: NEW_PASSWORD })
   })
 
   test('leaves no token in the log or in the queue, and a line for each step', async t => {
     const { email } = (await signedIn(t, site.server)).account
     const client = new Client(t, site.server)
-    await ask(client, email)
-    const link = await site.mailbox.resetLink(email)
+    await requestReset(client, email)
+    const link = await site.mailbox.waitForResetLink(email)
     const token = link.split('/').at(-1) ?? ''
-    await choose(client, link, 'curta')
-    await choose(client, link)
+    await submitPassword(client, link, 'curta')
+    await submitPassword(client, link)
     await client.get(link)
     const log = site.server.logs.join('\n')
     for (const event of ['reset.asked', 'password.reset', 'reset.refused'])
       assert.match(log, new RegExp(`"event":"${event}"`))
     assert.match(log, /"kind":"reset".*a mail was sent/)
-    for (const secret of [token, email, NEXT]) assert.ok(!log.includes(secret))
+    for (const secret of [token, email, NEW_PASSWORD]) assert.ok(!log.includes(secret))
     for (const table of ['mails', 'password_resets']) {
       assert.ok(!JSON.stringify(await site.database.query(`select * from ${table}`)).includes(token))
     }
@@ -167,18 +171,18 @@ forEachEngine('a forgotten password', engine => {
 })
 
 describe('a forgotten password, of many from one network', () => {
-  const site = siteWithMail('sqlite', { LOGIN_LIMIT: '3' })
+  const site = sharedSiteWithMail('sqlite', { LOGIN_LIMIT: '3' })
 
   test('has to wait, and those of others do not', async t => {
-    const ask = async (client: Client) => {
+    const requestReset = async (client: Client) => {
       await client.get('/recuperar')
       return (await client.post('/recuperar', { email: newAccount().email })).status
     }
     const client = new Client(t, site.server)
     const statuses = []
-    for (let time = 1; time <= 4; time++) statuses.push(await ask(client))
+    for (let attempt = 1; attempt <= 4; attempt++) statuses.push(await requestReset(client))
     assert.deepEqual(statuses, [303, 303, 303, 429])
-    assert.equal(await ask(new Client(t, site.server)), 303)
+    assert.equal(await requestReset(new Client(t, site.server)), 303)
   })
 })
 

@@ -4,8 +4,8 @@ import {
   Client,
   eventually,
   forEachEngine,
+  needsOwnProcess,
   newAccount,
-  ownProcess,
   request,
   sharedSite,
   signedIn,
@@ -18,9 +18,9 @@ import {
 const item = { product_type: 'Peras', quantity: '3', local: 'Praça' }
 type Headers = Record<string, string>
 
-interface Way {
+interface HaproxyCase {
   /** What HAProxy does to a request. */
-  ways: string[]
+  rules: string[]
   /** As the browser writes them. */
   host: string
   origin: string
@@ -76,8 +76,8 @@ forEachEngine(
       ] as Headers[]) {
         const label = JSON.stringify(headers)
         // No address of its own, which would keep `Forwarded` from counting.
-        const reply = await postAs(client, headers)
-        assert.equal(reply.status, 303, label)
+        const response = await postViaProxy(client, headers)
+        assert.equal(response.status, 303, label)
       }
     })
 
@@ -97,32 +97,33 @@ forEachEngine(
         { host: 'shop.example', origin: '' },
         { host: 'web01', 'x-forwarded-host': 'shop.example', origin: 'https://evil.example' }
       ] as Headers[]) {
-        assert.equal((await postAs(client, headers)).status, 403, JSON.stringify(headers))
+        assert.equal((await postViaProxy(client, headers)).status, 403, JSON.stringify(headers))
       }
       assert.equal((await client.items()).length, 0)
     })
 
-    test('a refusal logs both hosts once, not once a request, and no flood of them', ownProcess, async t => {
+    test('a refusal logs both hosts once, not once a request, and no flood of them', needsOwnProcess, async t => {
       const server = await startServer(t, site.database.env)
       const client = await signedIn(t, server)
-      const told = () => server.logs.filter(line => line.includes('refused a form')).map(line => JSON.parse(line))
+      const getWarnings = () =>
+        server.logs.filter(line => line.includes('refused a form')).map(line => JSON.parse(line))
       for (let round = 0; round < 5; round++)
-        await postAs(client, { host: 'web01:5000', origin: 'https://shop.example' })
+        await postViaProxy(client, { host: 'web01:5000', origin: 'https://shop.example' })
       // A line may come after the answer: it has a way of its own.
-      await eventually(() => assert.equal(told().length, 1))
-      const { level, origin, host } = told()[0]
+      await eventually(() => assert.equal(getWarnings().length, 1))
+      const { level, origin, host } = getWarnings()[0]
       assert.deepEqual({ level, origin, host }, { level: 40, origin: 'https://shop.example', host: 'web01:5000' })
-      await postAs(client, { host: 'web02:5000', origin: 'https://shop.example' })
-      await eventually(() => assert.equal(told().length, 2))
+      await postViaProxy(client, { host: 'web02:5000', origin: 'https://shop.example' })
+      await eventually(() => assert.equal(getWarnings().length, 2))
       await Promise.all(
-        Array.from({ length: 200 }, (_, n) => postAs(client, { host: 'web01', origin: `https://e${n}.example` }))
+        Array.from({ length: 200 }, (_, n) => postViaProxy(client, { host: 'web01', origin: `https://e${n}.example` }))
       )
-      assert.ok(told().length <= 100, `${told().length} lines`)
+      assert.ok(getWarnings().length <= 100, `${getWarnings().length} lines`)
     })
 
     test(
       'its word for the scheme counts, in a list the one of the browser as far as those who tell it are trusted',
-      ownProcess,
+      needsOwnProcess,
       async t => {
         const untrusted = await startServer(t, { ...site.database.env, TRUST_PROXY: '10.9.0.0/16' })
         for (const [headers, isTls] of [
@@ -154,10 +155,10 @@ forEachEngine(
           [{ forwarded: 'proto=https', 'x-forwarded-proto': 'http' }, false]
         ] as [Headers, boolean][]) {
           const label = JSON.stringify(headers)
-          const reply = await request(`${site.server.url}/login`, { headers })
-          assert.equal(reply.status, 200, label)
-          assert.equal(reply.headers['strict-transport-security'] !== undefined, isTls, label)
-          assert.equal(/Secure/.test(String(reply.headers['set-cookie'])), isTls, label)
+          const response = await request(`${site.server.url}/login`, { headers })
+          assert.equal(response.status, 200, label)
+          assert.equal(response.headers['strict-transport-security'] !== undefined, isTls, label)
+          assert.equal(/Secure/.test(String(response.headers['set-cookie'])), isTls, label)
           const ignored = await request(`${untrusted.url}/login`, { headers })
           assert.equal(ignored.headers['strict-transport-security'], undefined, `not trusted: ${label}`)
         }
@@ -186,44 +187,44 @@ forEachEngine(
           headers: { 'x-forwarded-for': '', ...headers, 'content-type': 'application/x-www-form-urlencoded' },
           body: new URLSearchParams({ ...account, csrf_token: other.csrf() ?? '' }).toString()
         })
-        const shown = visibleText((await client.get('/conta')).text)
-        assert.ok(shown.includes(` ${address} `), `${JSON.stringify(headers)}: ${shown}`)
+        const pageText = visibleText((await client.get('/conta')).text)
+        assert.ok(pageText.includes(` ${address} `), `${JSON.stringify(headers)}: ${pageText}`)
       }
     })
 
     test('the real HAProxy, set up in the ways that people do, brings forms and TLS through', {
       skip: skipWithoutHaproxy() ?? false
     }, async t => {
-      for (const { ways, host, origin, expected = 303, isTls = false } of [
-        { ways: [], host: 'shop.example', origin: 'http://shop.example' },
+      for (const { rules, host, origin, expected = 303, isTls = false } of [
+        { rules: [], host: 'shop.example', origin: 'http://shop.example' },
         {
-          ways: ['set-header X-Forwarded-Proto https'],
+          rules: ['set-header X-Forwarded-Proto https'],
           host: 'shop.example',
           origin: 'https://shop.example',
           isTls: true
         },
-        { ways: ['set-header Host %[req.hdr(host)]:80'], host: 'shop.example', origin: 'http://shop.example' },
-        { ways: ['set-header Host %[req.hdr(host)]:443'], host: 'shop.example', origin: 'https://shop.example' },
-        { ways: ['set-header Host web01:5000'], host: 'shop.example', origin: 'http://shop.example', expected: 403 },
+        { rules: ['set-header Host %[req.hdr(host)]:80'], host: 'shop.example', origin: 'http://shop.example' },
+        { rules: ['set-header Host %[req.hdr(host)]:443'], host: 'shop.example', origin: 'https://shop.example' },
+        { rules: ['set-header Host web01:5000'], host: 'shop.example', origin: 'http://shop.example', expected: 403 },
         {
-          ways: ['set-header X-Forwarded-Host %[req.hdr(host)]', 'set-header Host web01:5000'],
+          rules: ['set-header X-Forwarded-Host %[req.hdr(host)]', 'set-header Host web01:5000'],
           host: 'shop.example:8080',
           origin: 'http://shop.example:8080'
         },
         {
-          ways: ['set-header X-Forwarded-Port 8443', 'set-header Host %[req.hdr(host),field(1,:)]'],
+          rules: ['set-header X-Forwarded-Port 8443', 'set-header Host %[req.hdr(host),field(1,:)]'],
           host: 'shop.example:8443',
           origin: 'https://shop.example:8443'
         },
         // A proxy before it wrote a header, and this one adds its own.
         {
-          ways: ['set-header X-Forwarded-Proto https', 'add-header X-Forwarded-Proto http'],
+          rules: ['set-header X-Forwarded-Proto https', 'add-header X-Forwarded-Proto http'],
           host: 'shop.example',
           origin: 'https://shop.example',
           isTls: true
         },
         {
-          ways: [
+          rules: [
             'del-header X-Forwarded-For',
             'set-header Forwarded for=%[src];proto=https;host="%[req.hdr(host)]"',
             'set-header Host web01'
@@ -232,9 +233,9 @@ forEachEngine(
           origin: 'https://shop.example:8443',
           isTls: true
         }
-      ] as Way[]) {
-        const label = ways.join('; ') || 'nothing but the request'
-        const addsAddress = !label.includes('Forwarded for')
+      ] as HaproxyCase[]) {
+        const label = rules.join('; ') || 'nothing but the request'
+        const addsForwardedFor = !label.includes('Forwarded for')
         const haproxy = await startHaproxy(
           t,
           ({ port }) => `
@@ -243,10 +244,10 @@ defaults
   timeout connect 2s
   timeout client 10s
   timeout server 10s
-  ${addsAddress ? 'option forwardfor' : ''}
+  ${addsForwardedFor ? 'option forwardfor' : ''}
 frontend in
   bind 127.0.0.1:${port}
-  ${ways.map(way => `http-request ${way}`).join('\n  ')}
+  ${rules.map(rule => `http-request ${rule}`).join('\n  ')}
   default_backend web
 backend web
   server web01 127.0.0.1:${site.server.port}
@@ -258,15 +259,15 @@ backend web
         const page = await client.get('/signup', { host })
         assert.equal(page.headers['strict-transport-security'] !== undefined, isTls, label)
         assert.equal(/__Host-/.test(String(page.headers['set-cookie'])), isTls, label)
-        const reply = await client.post('/signup', { ...newAccount() }, headers)
-        assert.equal(reply.status, expected, label)
+        const response = await client.post('/signup', { ...newAccount() }, headers)
+        assert.equal(response.status, expected, label)
         if (expected !== 303) continue
         assert.equal((await client.get('/carrinho/', { host })).status, 200, label)
       }
     })
 
     /** The add form from the last page of this client's, as a proxy hands it on. */
-    const postAs = (client: Client, headers: Headers) =>
+    const postViaProxy = (client: Client, headers: Headers) =>
       client.send('POST', '/carrinho/', {
         headers: {
           'x-forwarded-for': '',

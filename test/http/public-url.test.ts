@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { renderSVG } from 'uqr'
-import { Program, sharedSite, signedIn, tokenFor } from '../helper.ts'
+import { ApiClient, createApiToken, sharedSite, signedIn } from '../helper.ts'
 
-const ADDRESS = 'https://lista.example'
-const site = sharedSite('sqlite', { PUBLIC_URL: `${ADDRESS}/` })
+const ORIGIN = 'https://lista.example'
+const site = sharedSite('sqlite', { PUBLIC_URL: `${ORIGIN}/` })
 
 /** What a request may say of where it went. */
-const ELSEWHERE = {
+const SPOOFED_HEADERS = {
   host: 'evil.example',
   origin: 'http://evil.example',
   'sec-fetch-site': 'same-origin',
@@ -23,23 +23,23 @@ test('each link that leaves the site begins with PUBLIC_URL, whatever the reques
     const send = async (accept: string) => {
       await ana.get('/carrinho/partilhar')
       const operation = ana.hidden('operation') ?? ''
-      return ana.post('/carrinho/partilhar', { operation, ...form }, { ...ELSEWHERE, accept })
+      return ana.post('/carrinho/partilhar', { operation, ...form }, { ...SPOOFED_HEADERS, accept })
     }
     const { text } = await send('text/html')
-    const [link = ''] = new RegExp(`${ADDRESS}/${path}/[\\w-]+`).exec(text) ?? []
+    const [link = ''] = new RegExp(`${ORIGIN}/${path}/[\\w-]+`).exec(text) ?? []
     assert.ok(text.includes(`\n${link}</textarea>`), 'the text to share')
     assert.ok(text.includes(renderSVG(link, { border: 2, pixelSize: 4 })), 'the code for a camera')
     assert.ok(!text.includes('evil.example'))
     const { url } = (await send('application/json')).json() as { url: string }
-    assert.ok(url.startsWith(`${ADDRESS}/${path}/`), url)
+    assert.ok(url.startsWith(`${ORIGIN}/${path}/`), url)
   }
-  const program = new Program(site.server, await tokenFor(site, ana.account.email, 'write'))
+  const apiClient = new ApiClient(site.server, await createApiToken(site, ana.account.email, 'write'))
   for (const [kind, path] of [
     ['invitations', 'convite'],
     ['guest-links', 'p']
   ]) {
-    const reply = await program.post(`/lists/first/${kind}`, {}, { headers: ELSEWHERE })
-    const { url } = reply.json() as { url: string }
-    assert.ok(url.startsWith(`${ADDRESS}/${path}/`), url)
+    const response = await apiClient.post(`/lists/first/${kind}`, {}, { headers: SPOOFED_HEADERS })
+    const { url } = response.json() as { url: string }
+    assert.ok(url.startsWith(`${ORIGIN}/${path}/`), url)
   }
 })

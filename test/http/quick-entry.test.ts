@@ -1,50 +1,55 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { pressOffer, rowOf, rows, undo } from '../helper/row-forms.ts'
-import { type Client, eventually, firstReleasesForm, quickForm, sharedSite, signedIn, visibleText } from '../helper.ts'
+import { findItemRow, getItemRows, submitFollowUp, submitUndo } from '../helper/row-forms.ts'
+import { type Client, eventually, legacyAddForm, quickEntryForm, sharedSite, signedIn, visibleText } from '../helper.ts'
 
-const listText = async (client: Client) => visibleText((await client.get('/carrinho/')).text)
+const getListText = async (client: Client) => visibleText((await client.get('/carrinho/')).text)
 
 describe('quick entry', () => {
   const site = sharedSite('sqlite')
-  const write = async (client: Client, entry: string, operation?: string) => {
+  const submitEntry = async (client: Client, entry: string, operation?: string) => {
     await client.get('/carrinho/')
-    return client.postRaw('/carrinho/', { ...quickForm(client, entry), ...(operation ? { operation } : {}) })
+    return client.postRaw('/carrinho/', { ...quickEntryForm(client, entry), ...(operation ? { operation } : {}) })
   }
 
   test('one field is understood, and several lines are several items, all or none', async t => {
     const client = await signedIn(t, site.server)
-    assert.equal((await write(client, '1,5 kg laranjas @Pingo Doce')).status, 303)
-    const [oranges] = await rows(client)
+    assert.equal((await submitEntry(client, '1,5 kg laranjas @Pingo Doce')).status, 303)
+    const [oranges] = await getItemRows(client)
     assert.deepEqual(
       { tipo: oranges?.tipo, thousandths: oranges?.thousandths, unit: oranges?.unit, local: oranges?.local },
       { tipo: 'laranjas', thousandths: 1500, unit: 'kg', local: 'Pingo Doce' }
     )
     assert.equal(oranges?.quantidade, 2, 'the guide’s column is filled')
-    assert.ok((await listText(client)).includes('Adicionado: laranjas, 1,5 kg, Pingo Doce.'))
-    assert.equal((await write(client, '7up\nleite 0%\n3x ovos @Mercado')).status, 303)
-    assert.deepEqual((await rows(client)).map(({ tipo }) => tipo).sort(), ['7up', 'laranjas', 'leite 0%', 'ovos'])
-    const refused = await write(client, `manteiga\n@Lidl\n${'x'.repeat(141)}`)
-    assert.equal(refused.status, 400)
-    assert.match(visibleText(refused.text), /Linha 2/)
-    assert.ok(refused.text.includes('manteiga\n@Lidl'), 'what was typed is kept')
-    assert.equal((await rows(client)).length, 4)
+    assert.ok((await getListText(client)).includes('Adicionado: laranjas, 1,5 kg, Pingo Doce.'))
+    assert.equal((await submitEntry(client, '7up\nleite 0%\n3x ovos @Mercado')).status, 303)
+    assert.deepEqual((await getItemRows(client)).map(({ tipo }) => tipo).sort(), [
+      '7up',
+      'laranjas',
+      'leite 0%',
+      'ovos'
+    ])
+    const rejected = await submitEntry(client, `manteiga\n@Lidl\n${'x'.repeat(141)}`)
+    assert.equal(rejected.status, 400)
+    assert.match(visibleText(rejected.text), /Linha 2/)
+    assert.ok(rejected.text.includes('manteiga\n@Lidl'), 'what was typed is kept')
+    assert.equal((await getItemRows(client)).length, 4)
   })
 
   test('a shop with a colon is that of the lines below it, and alone it is said to be no item', async t => {
     const client = await signedIn(t, site.server)
     for (const entry of ['Lidl:', '@Lidl:', '@Lidl', '# Lidl', 'leite\nLidl:', 'Lidl:\nAldi:\nleite']) {
-      const refused = await write(client, entry)
-      assert.equal(refused.status, 400, entry)
-      assert.match(visibleText(refused.text), /Falta o artigo/)
-      assert.ok(refused.text.includes(`${entry}</textarea>`), 'what was typed is kept')
-      const json = await client.postJson('/carrinho/', { entry })
-      assert.match(String((json.json() as { fields: Record<string, string> }).fields.entry), /Falta o artigo/)
+      const rejected = await submitEntry(client, entry)
+      assert.equal(rejected.status, 400, entry)
+      assert.match(visibleText(rejected.text), /Falta o artigo/)
+      assert.ok(rejected.text.includes(`${entry}</textarea>`), 'what was typed is kept')
+      const jsonResponse = await client.postJson('/carrinho/', { entry })
+      assert.match(String((jsonResponse.json() as { fields: Record<string, string> }).fields.entry), /Falta o artigo/)
     }
-    assert.equal((await rows(client)).length, 0)
-    assert.equal((await write(client, 'Lidl:\n leite\n\u200b1.000 g farinha\u200b')).status, 303)
+    assert.equal((await getItemRows(client)).length, 0)
+    assert.equal((await submitEntry(client, 'Lidl:\n leite\n\u200b1.000 g farinha\u200b')).status, 303)
     assert.deepEqual(
-      (await rows(client))
+      (await getItemRows(client))
         .map(({ tipo, thousandths, unit, local }) => `${thousandths} ${unit} ${tipo} ${local}`)
         .sort(),
       ['1000  leite Lidl', '1000000 g farinha Lidl']
@@ -53,19 +58,22 @@ describe('quick entry', () => {
 
   test('what was written and is in no item is told', async t => {
     const client = await signedIn(t, site.server)
-    await write(client, 'pão:\nleite @Lidl')
-    assert.match(await listText(client), /Adicionado: leite, Lidl. Ficou de fora: pão./)
-    await write(client, '# Festa de anos\n## Lidl\nvelas\nbolo')
-    assert.match(await listText(client), /2 artigos adicionados. Ficou de fora: Festa de anos./)
+    await submitEntry(client, 'pão:\nleite @Lidl')
+    assert.match(await getListText(client), /Adicionado: leite, Lidl. Ficou de fora: pão./)
+    await submitEntry(client, '# Festa de anos\n## Lidl\nvelas\nbolo')
+    assert.match(await getListText(client), /2 artigos adicionados. Ficou de fora: Festa de anos./)
     const { message } = (
       await client.postJson('/carrinho/', {
         entry: '[10:33, 18/12/2026] Ana: 2 kg batatas\n[10:34, 18/12/2026] Rui: mel'
       })
     ).json() as { message: string }
     assert.match(message, /Ficou de fora: Ana · Rui./)
-    await write(client, 'Artigo\tQtd\tUnidade\tLoja\narroz\t2\tkg\tPingo Doce')
-    assert.match(await listText(client), /Adicionado: arroz, 2 kg, Pingo Doce. Ficou de fora: Artigo Qtd Unidade Loja./)
-    assert.deepEqual((await rows(client)).map(({ tipo }) => tipo).sort(), [
+    await submitEntry(client, 'Artigo\tQtd\tUnidade\tLoja\narroz\t2\tkg\tPingo Doce')
+    assert.match(
+      await getListText(client),
+      /Adicionado: arroz, 2 kg, Pingo Doce. Ficou de fora: Artigo Qtd Unidade Loja./
+    )
+    assert.deepEqual((await getItemRows(client)).map(({ tipo }) => tipo).sort(), [
       'arroz',
       'batatas',
       'bolo',
@@ -77,131 +85,133 @@ describe('quick entry', () => {
 
   test('a name that begins with a number is a name where it is on the list or remembered', async t => {
     const client = await signedIn(t, site.server)
-    const state = async () =>
-      (await rows(client)).map(({ tipo, thousandths }) => `${tipo} ${Number(thousandths) / 1000}`).sort()
-    await write(client, '19 Crimes')
-    assert.deepEqual(await state(), ['Crimes 19'], 'nobody knows it yet')
-    await client.postJson('/apagar_artigo', { id: (await rows(client))[0]?.id })
-    await write(client, '"19 Crimes"')
-    await write(client, '19 crimes')
-    assert.match(await listText(client), /«19 Crimes» já está na lista/)
-    await pressOffer(client, 'Mais um')
-    assert.match(await listText(client), /«19 Crimes» já estava na lista: agora são 2/)
+    const summarise = async () =>
+      (await getItemRows(client)).map(({ tipo, thousandths }) => `${tipo} ${Number(thousandths) / 1000}`).sort()
+    await submitEntry(client, '19 Crimes')
+    assert.deepEqual(await summarise(), ['Crimes 19'], 'nobody knows it yet')
+    await client.postJson('/apagar_artigo', { id: (await getItemRows(client))[0]?.id })
+    await submitEntry(client, '"19 Crimes"')
+    await submitEntry(client, '19 crimes')
+    assert.match(await getListText(client), /«19 Crimes» já está na lista/)
+    await submitFollowUp(client, 'Mais um')
+    assert.match(await getListText(client), /«19 Crimes» já estava na lista: agora são 2/)
     await client.postJson('/carrinho/', { entry: '3x pão\n2 19 Crimes @Lidl\n19 Crimes x2\n19 Crimes, 2' })
-    assert.deepEqual(await state(), ['19 Crimes 8', 'pão 3'])
-    for (const { id } of await rows(client)) await client.postJson('/apagar_artigo', { id })
+    assert.deepEqual(await summarise(), ['19 Crimes 8', 'pão 3'])
+    for (const { id } of await getItemRows(client)) await client.postJson('/apagar_artigo', { id })
     await eventually(async () => {
       const { suggestions } = (await client.getJson('/sugestoes?q=19')).json() as { suggestions: unknown[] }
       assert.equal(suggestions.length, 1)
     })
-    await write(client, '19 Crimes')
-    assert.match(await listText(client), /Adicionado: 19 Crimes\./)
-    await write(client, '19 ovos')
-    assert.deepEqual(await state(), ['19 Crimes 1', 'ovos 19'])
+    await submitEntry(client, '19 Crimes')
+    assert.match(await getListText(client), /Adicionado: 19 Crimes\./)
+    await submitEntry(client, '19 ovos')
+    assert.deepEqual(await summarise(), ['19 Crimes 1', 'ovos 19'])
   })
 
   test('what is on the list is said, not counted, and adds up by a button; what is ticked comes back', async t => {
     const client = await signedIn(t, site.server)
-    const state = async () =>
-      (await rows(client)).map(({ tipo, thousandths }) => `${thousandths / 1000} ${tipo}`).sort()
-    await write(client, '2 kg laranjas')
-    await write(client, '3 kg Laranjas')
-    assert.match(await listText(client), /«laranjas» já está na lista: 2 kg\./)
-    assert.deepEqual(await state(), ['2 laranjas'])
-    await pressOffer(client, 'Passar a 3 kg')
-    assert.deepEqual(await state(), ['3 laranjas'])
-    assert.match(await undo(client), /Anulado/)
-    assert.deepEqual(await state(), ['2 laranjas'])
-    await write(client, 'leite')
-    await write(client, 'LEITE\npão\n½ kg laranjas')
-    assert.match(await listText(client), /Adicionado: pão. Já estão na lista: leite · laranjas./)
-    assert.deepEqual(await state(), ['1 leite', '1 pão', '2 laranjas'])
-    await pressOffer(client, 'Mais de cada')
-    assert.deepEqual(await state(), ['1 pão', '2 leite', '2.5 laranjas'])
-    assert.match(await undo(client), /Anulado/)
+    const summarise = async () =>
+      (await getItemRows(client)).map(({ tipo, thousandths }) => `${thousandths / 1000} ${tipo}`).sort()
+    await submitEntry(client, '2 kg laranjas')
+    await submitEntry(client, '3 kg Laranjas')
+    assert.match(await getListText(client), /«laranjas» já está na lista: 2 kg\./)
+    assert.deepEqual(await summarise(), ['2 laranjas'])
+    await submitFollowUp(client, 'Passar a 3 kg')
+    assert.deepEqual(await summarise(), ['3 laranjas'])
+    assert.match(await submitUndo(client), /Anulado/)
+    assert.deepEqual(await summarise(), ['2 laranjas'])
+    await submitEntry(client, 'leite')
+    await submitEntry(client, 'LEITE\npão\n½ kg laranjas')
+    assert.match(await getListText(client), /Adicionado: pão. Já estão na lista: leite · laranjas./)
+    assert.deepEqual(await summarise(), ['1 leite', '1 pão', '2 laranjas'])
+    await submitFollowUp(client, 'Mais de cada')
+    assert.deepEqual(await summarise(), ['1 pão', '2 leite', '2.5 laranjas'])
+    assert.match(await submitUndo(client), /Anulado/)
     await client.addItem({ tipo: 'pão', quantidade: 2, local: 'Lidl' })
-    assert.match(await listText(client), /«pão» já está na lista: 1. Não tinha loja; agora compra-se em Lidl./)
-    await pressOffer(client, 'Passar a 2')
-    assert.equal((await rowOf(client, 'pão'))?.thousandths, 2000)
-    await write(client, '2 pão')
-    await listText(client)
-    await pressOffer(client, 'Mais 2')
-    assert.match(await listText(client), /agora são 4/)
+    assert.match(await getListText(client), /«pão» já está na lista: 1. Não tinha loja; agora compra-se em Lidl./)
+    await submitFollowUp(client, 'Passar a 2')
+    assert.equal((await findItemRow(client, 'pão'))?.thousandths, 2000)
+    await submitEntry(client, '2 pão')
+    await getListText(client)
+    await submitFollowUp(client, 'Mais 2')
+    assert.match(await getListText(client), /agora são 4/)
     for (const type of ['leite', 'pão']) {
-      await client.postJson('/carrinho/apagar', { id: (await rowOf(client, type))?.id })
+      await client.postJson('/carrinho/apagar', { id: (await findItemRow(client, type))?.id })
     }
-    await client.postJson('/carrinho/marcar', { done: [(await rows(client))[0]?.id], open: [] })
-    await write(client, '4 kg laranjas')
-    const [row] = await rows(client)
+    await client.postJson('/carrinho/marcar', { done: [(await getItemRows(client))[0]?.id], open: [] })
+    await submitEntry(client, '4 kg laranjas')
+    const [row] = await getItemRows(client)
     assert.deepEqual([row?.done, row?.thousandths], [false, 4000])
   })
 
   test('programs that send JSON get more of what is there, as they always did', async t => {
     const client = await signedIn(t, site.server)
-    await write(client, 'leite')
+    await submitEntry(client, 'leite')
     for (const body of [{ entry: 'leite' }, { product_type: 'leite', quantity: '1', local: 'Lidl', merge: '1' }]) {
-      const reply = await client.postJson('/carrinho/', body)
-      assert.deepEqual([reply.status, (reply.json() as { status: string }).status], [201, 'added'])
+      const response = await client.postJson('/carrinho/', body)
+      assert.deepEqual([response.status, (response.json() as { status: string }).status], [201, 'added'])
     }
-    assert.equal((await rowOf(client, 'leite'))?.thousandths, 3000)
+    assert.equal((await findItemRow(client, 'leite'))?.thousandths, 3000)
   })
 
   test('a page’s script is told what is there already, and gets the button', async t => {
     const client = await signedIn(t, site.server)
-    await write(client, 'leite')
+    await submitEntry(client, 'leite')
     await client.get('/carrinho/')
-    const reply = await client.postRaw('/carrinho/', quickForm(client, '2 leite'), { accept: 'application/json' })
-    const { status, message, version, action } = reply.json() as Record<string, unknown>
-    assert.deepEqual([reply.status, status, version], [200, 'again', undefined])
+    const response = await client.postRaw('/carrinho/', quickEntryForm(client, '2 leite'), {
+      accept: 'application/json'
+    })
+    const { status, message, version, action } = response.json() as Record<string, unknown>
+    assert.deepEqual([response.status, status, version], [200, 'again', undefined])
     assert.equal(message, '«leite» já está na lista: 1.')
-    const value = `${(await rowOf(client, 'leite'))?.id}=2000`
+    const value = `${(await findItemRow(client, 'leite'))?.id}=2000`
     assert.deepEqual(action, { text: 'Passar a 2', path: '/carrinho/quantidade', name: 'step', value })
-    const set = (await client.postJson('/carrinho/quantidade', { step: value })).json() as Record<string, unknown>
-    assert.deepEqual([set.thousandths, set.message], [2000, 'leite: 2.'])
+    const result = (await client.postJson('/carrinho/quantidade', { step: value })).json() as Record<string, unknown>
+    assert.deepEqual([result.thousandths, result.message], [2000, 'leite: 2.'])
     for (const step of [value, value.replace('2000', '0')]) await client.postJson('/carrinho/quantidade', { step })
-    assert.equal((await rowOf(client, 'leite'))?.thousandths, 2000)
+    assert.equal((await findItemRow(client, 'leite'))?.thousandths, 2000)
   })
 
   test('a line that names several things is several items, or one, each with a button for the other meaning', async t => {
     const client = await signedIn(t, site.server)
-    const state = async () => (await rows(client)).map(({ tipo, local }) => `${tipo} ${local}`.trim()).sort()
-    await write(client, '@Lidl: leite, pão e ovos')
-    assert.match(await listText(client), /3 artigos adicionados/)
-    assert.deepEqual(await state(), ['leite Lidl', 'ovos Lidl', 'pão Lidl'])
-    await pressOffer(client, 'É um só artigo')
-    assert.deepEqual(await state(), ['leite, pão e ovos Lidl'])
-    assert.match(await undo(client), /Anulado. 3 artigos voltaram à lista. «leite, pão e ovos» saiu da lista./)
-    assert.deepEqual(await state(), ['leite Lidl', 'ovos Lidl', 'pão Lidl'])
-    await write(client, 'sal e pimenta')
-    await listText(client)
-    await pressOffer(client, 'São 2 artigos')
-    assert.deepEqual(await state(), ['leite Lidl', 'ovos Lidl', 'pimenta', 'pão Lidl', 'sal'])
+    const summarise = async () => (await getItemRows(client)).map(({ tipo, local }) => `${tipo} ${local}`.trim()).sort()
+    await submitEntry(client, '@Lidl: leite, pão e ovos')
+    assert.match(await getListText(client), /3 artigos adicionados/)
+    assert.deepEqual(await summarise(), ['leite Lidl', 'ovos Lidl', 'pão Lidl'])
+    await submitFollowUp(client, 'É um só artigo')
+    assert.deepEqual(await summarise(), ['leite, pão e ovos Lidl'])
+    assert.match(await submitUndo(client), /Anulado. 3 artigos voltaram à lista. «leite, pão e ovos» saiu da lista./)
+    assert.deepEqual(await summarise(), ['leite Lidl', 'ovos Lidl', 'pão Lidl'])
+    await submitEntry(client, 'sal e pimenta')
+    await getListText(client)
+    await submitFollowUp(client, 'São 2 artigos')
+    assert.deepEqual(await summarise(), ['leite Lidl', 'ovos Lidl', 'pimenta', 'pão Lidl', 'sal'])
     const history = visibleText((await client.get('/carrinho/historico')).text)
     assert.match(history, /Adicionou 2 artigos: sal, pimenta. Apagou «sal e pimenta»./)
     await client.get('/carrinho/')
     await client.post('/carrinho/anular', { version: '5' })
-    assert.deepEqual(await state(), ['leite Lidl', 'ovos Lidl', 'pão Lidl', 'sal e pimenta'])
+    assert.deepEqual(await summarise(), ['leite Lidl', 'ovos Lidl', 'pão Lidl', 'sal e pimenta'])
   })
 
   test('what is written at once stands on the list in that order, above what was there', async t => {
     const client = await signedIn(t, site.server)
-    await write(client, 'sal')
-    for (const entry of ['pão, ovos, 2 leites', 'mel\nchá\nsal\narroz']) await write(client, entry)
-    const order = (await rows(client)).map(({ tipo }) => tipo)
+    await submitEntry(client, 'sal')
+    for (const entry of ['pão, ovos, 2 leites', 'mel\nchá\nsal\narroz']) await submitEntry(client, entry)
+    const order = (await getItemRows(client)).map(({ tipo }) => tipo)
     assert.deepEqual(order, ['mel', 'chá', 'arroz', 'pão', 'ovos', 'leites', 'sal'])
-    await write(client, 'azeite, vinagre')
-    assert.match(await undo(client), /Anulado. 2 artigos saíram da lista./)
+    await submitEntry(client, 'azeite, vinagre')
+    assert.match(await submitUndo(client), /Anulado. 2 artigos saíram da lista./)
   })
 
   test('a week’s line is as many items, each with its own shop', async t => {
     const client = await signedIn(t, site.server)
-    await write(client, 'pão @Continente')
-    await write(
+    await submitEntry(client, 'pão @Continente')
+    await submitEntry(
       client,
       'ovos, 2 kg laranjas @Mercado, iogurtes, queijo @Mercado, Continente, detergente no Continente, sal'
     )
-    assert.match(await listText(client), /6 artigos adicionados/)
-    assert.deepEqual((await rows(client)).map(({ tipo, local }) => `${tipo}|${local}`).sort(), [
+    assert.match(await getListText(client), /6 artigos adicionados/)
+    assert.deepEqual((await getItemRows(client)).map(({ tipo, local }) => `${tipo}|${local}`).sort(), [
       'detergente|Continente',
       'iogurtes|',
       'laranjas|Mercado',
@@ -214,17 +224,20 @@ describe('quick entry', () => {
 
   test('what is written in a shop’s view is of that shop, unless another is named', async t => {
     const client = await signedIn(t, site.server)
-    await write(client, 'leite @Lidl')
+    await submitEntry(client, 'leite @Lidl')
     await client.get('/carrinho/?loja=Lidl')
     const loja = client.hidden('loja') ?? ''
-    const reply = await client.postRaw('/carrinho/', { ...quickForm(client, 'pão\novos @Aldi'), loja })
-    assert.equal(reply.headers.location, '/carrinho/?loja=Lidl')
-    assert.deepEqual([(await rowOf(client, 'pão'))?.local, (await rowOf(client, 'ovos'))?.local], ['Lidl', 'Aldi'])
+    const response = await client.postRaw('/carrinho/', { ...quickEntryForm(client, 'pão\novos @Aldi'), loja })
+    assert.equal(response.headers.location, '/carrinho/?loja=Lidl')
+    assert.deepEqual(
+      [(await findItemRow(client, 'pão'))?.local, (await findItemRow(client, 'ovos'))?.local],
+      ['Lidl', 'Aldi']
+    )
   })
 
   test('what was bought in a shop needs no at sign the next time, on any list, until it is bought wherever', async t => {
     const client = await signedIn(t, site.server)
-    const remembered = (shop: string) =>
+    const waitForSuggestedShop = (shop: string) =>
       eventually(async () => {
         const { suggestions } = (await client.getJson('/sugestoes?q=peras')).json() as {
           suggestions: { shop: string }[]
@@ -232,37 +245,37 @@ describe('quick entry', () => {
         assert.equal(suggestions[0]?.shop, shop)
       })
     const buy = async () => {
-      const id = (await rowOf(client, 'peras'))?.id
+      const id = (await findItemRow(client, 'peras'))?.id
       await client.postJson('/carrinho/marcar', { done: [id], open: [] })
       await client.postJson('/carrinho/apagar', { id })
     }
-    await write(client, '2 kg peras @Lidl')
-    await remembered('Lidl')
+    await submitEntry(client, '2 kg peras @Lidl')
+    await waitForSuggestedShop('Lidl')
     await buy()
-    await write(client, 'Peras')
-    await write(client, '2 caixas de peras')
+    await submitEntry(client, 'Peras')
+    await submitEntry(client, '2 caixas de peras')
     assert.deepEqual(
-      (await rows(client)).map(({ local }) => local),
+      (await getItemRows(client)).map(({ local }) => local),
       ['Lidl', 'Lidl']
     )
-    await client.postJson('/carrinho/apagar', { id: (await rows(client))[0]?.id })
-    await client.postJson('/carrinho/apagar', { id: (await rows(client))[0]?.id })
-    await write(client, 'Peras')
-    assert.match(await listText(client), /Adicionado: Peras, Lidl/)
-    await pressOffer(client, 'Em qualquer loja')
+    await client.postJson('/carrinho/apagar', { id: (await getItemRows(client))[0]?.id })
+    await client.postJson('/carrinho/apagar', { id: (await getItemRows(client))[0]?.id })
+    await submitEntry(client, 'Peras')
+    assert.match(await getListText(client), /Adicionado: Peras, Lidl/)
+    await submitFollowUp(client, 'Em qualquer loja')
     assert.deepEqual(
-      (await rows(client)).map(({ tipo, local }) => [tipo, local]),
+      (await getItemRows(client)).map(({ tipo, local }) => [tipo, local]),
       [['Peras', '']]
     )
-    await remembered('')
+    await waitForSuggestedShop('')
   })
 
   test('a shop that the account knows needs no at sign', async t => {
     const client = await signedIn(t, site.server)
-    await write(client, 'pão no Continente')
-    await write(client, 'leite @Continente')
-    await write(client, 'detergente da loiça no continente')
-    assert.deepEqual((await rows(client)).map(({ tipo, local }) => `${tipo}|${local}`).sort(), [
+    await submitEntry(client, 'pão no Continente')
+    await submitEntry(client, 'leite @Continente')
+    await submitEntry(client, 'detergente da loiça no continente')
+    assert.deepEqual((await getItemRows(client)).map(({ tipo, local }) => `${tipo}|${local}`).sort(), [
       'detergente da loiça|Continente',
       'leite|Continente',
       'pão no Continente|'
@@ -271,126 +284,126 @@ describe('quick entry', () => {
 
   test('what was ticked where it was copied from is in the basket, and said to be', async t => {
     const client = await signedIn(t, site.server)
-    await write(client, '- [x] leite\n- [ ] pão\n☑ 2 ovos')
-    const state = async () => (await rows(client)).map(({ tipo, done }) => `${tipo} ${done}`).sort()
-    assert.deepEqual(await state(), ['leite true', 'ovos true', 'pão false'])
-    const text = await listText(client)
+    await submitEntry(client, '- [x] leite\n- [ ] pão\n☑ 2 ovos')
+    const summarise = async () => (await getItemRows(client)).map(({ tipo, done }) => `${tipo} ${done}`).sort()
+    assert.deepEqual(await summarise(), ['leite true', 'ovos true', 'pão false'])
+    const text = await getListText(client)
     assert.match(text, /3 artigos adicionados. 2 já vinham marcados e estão no cesto./)
-    await write(client, '✓ pão')
-    assert.match(await listText(client), /«pão» já vinha marcado e está no cesto: 1/)
+    await submitEntry(client, '✓ pão')
+    assert.match(await getListText(client), /«pão» já vinha marcado e está no cesto: 1/)
     assert.deepEqual(
-      await state(),
+      await summarise(),
       ['leite true', 'ovos true', 'pão false', 'pão true'],
       'what is to buy is not ticked'
     )
-    await write(client, 'leite')
-    assert.match(await undo(client), /Anulado/)
-    assert.deepEqual(await state(), ['leite true', 'ovos true', 'pão false', 'pão true'])
+    await submitEntry(client, 'leite')
+    assert.match(await submitUndo(client), /Anulado/)
+    assert.deepEqual(await summarise(), ['leite true', 'ovos true', 'pão false', 'pão true'])
   })
 
   test('a row without a shop gets one visibly, and another shop is another row: in the line, in fields, in JSON', async t => {
     const client = await signedIn(t, site.server)
-    const state = async (type: string) =>
-      (await rows(client))
+    const summarise = async (type: string) =>
+      (await getItemRows(client))
         .filter(({ tipo }) => tipo === type)
         .map(row => `${row.quantidade} ${row.local}`.trim())
         .sort()
-    const json = async (body: object) =>
+    const postForMessage = async (body: object) =>
       ((await client.postJson('/carrinho/', body)).json() as { message: string }).message
     const fields = { quantity: '1', merge: '1' }
-    const ways: Record<string, (type: string, shop: string) => Promise<string>> = {
+    const inputMethods: Record<string, (type: string, shop: string) => Promise<string>> = {
       async line(type, shop) {
-        await write(client, `${type} @${shop}`)
-        return listText(client)
+        await submitEntry(client, `${type} @${shop}`)
+        return getListText(client)
       },
       async fields(type, local) {
         await client.get('/carrinho/')
         await client.addItem({ tipo: type, local, quantidade: 1 })
-        return listText(client)
+        return getListText(client)
       },
-      'line in JSON': (type, shop) => json({ entry: `${type} @${shop}` }),
-      'fields in JSON': (type, local) => json({ product_type: type, local, ...fields })
+      'line in JSON': (type, shop) => postForMessage({ entry: `${type} @${shop}` }),
+      'fields in JSON': (type, local) => postForMessage({ product_type: type, local, ...fields })
     }
-    for (const [type, add] of Object.entries(ways)) {
-      await write(client, type)
-      const counts = type.endsWith('JSON')
-      const said = counts ? /já estava na lista: agora são 2/ : /já está na lista/
+    for (const [type, add] of Object.entries(inputMethods)) {
+      await submitEntry(client, type)
+      const addsQuantity = type.endsWith('JSON')
+      const expected = addsQuantity ? /já estava na lista: agora são 2/ : /já está na lista/
       const message = await add(type, 'Lidl')
-      assert.match(message, said)
+      assert.match(message, expected)
       assert.match(message, /Não tinha loja; agora compra-se em Lidl./)
-      const row = `${counts ? 2 : 1} Lidl`
-      assert.deepEqual(await state(type), [row])
+      const row = `${addsQuantity ? 2 : 1} Lidl`
+      assert.deepEqual(await summarise(type), [row])
       await add(type, 'Aldi')
-      assert.deepEqual(await state(type), ['1 Aldi', row], type)
+      assert.deepEqual(await summarise(type), ['1 Aldi', row], type)
     }
-    await write(client, 'mel')
-    await write(client, 'mel @Lidl')
-    assert.match(await undo(client), /Anulado/)
-    assert.deepEqual(await state('mel'), ['1'])
-    await write(client, 'sal\nmel @Lidl')
+    await submitEntry(client, 'mel')
+    await submitEntry(client, 'mel @Lidl')
+    assert.match(await submitUndo(client), /Anulado/)
+    assert.deepEqual(await summarise('mel'), ['1'])
+    await submitEntry(client, 'sal\nmel @Lidl')
     assert.match(
-      await listText(client),
+      await getListText(client),
       /Adicionado: sal. «mel» já está na lista. Não tinha loja; agora compra-se em Lidl./
     )
   })
 
   test('whoever names no shop is told at which one the row is that it was added to, alone and among many', async t => {
     const client = await signedIn(t, site.server)
-    await write(client, 'leite @Lidl\nsal @Aldi\nmel @Aldi, Lidl\nchá')
-    await write(client, 'leite')
-    assert.match(await listText(client), /«leite» já está na lista. Continua a comprar-se em Lidl./)
-    await write(client, 'leite @Lidl')
-    assert.doesNotMatch(await listText(client), /Continua/)
-    await write(client, 'chá')
-    assert.doesNotMatch(await listText(client), /Continua/)
-    const json = (await client.postJson('/carrinho/', { entry: 'mel' })).json() as { message: string }
+    await submitEntry(client, 'leite @Lidl\nsal @Aldi\nmel @Aldi, Lidl\nchá')
+    await submitEntry(client, 'leite')
+    assert.match(await getListText(client), /«leite» já está na lista. Continua a comprar-se em Lidl./)
+    await submitEntry(client, 'leite @Lidl')
+    assert.doesNotMatch(await getListText(client), /Continua/)
+    await submitEntry(client, 'chá')
+    assert.doesNotMatch(await getListText(client), /Continua/)
+    const result = (await client.postJson('/carrinho/', { entry: 'mel' })).json() as { message: string }
     assert.match(
-      json.message.replace(/[\u2068\u2069]/g, ''),
+      result.message.replace(/[\u2068\u2069]/g, ''),
       /^«mel» já estava na lista: agora são 2. Continua a comprar-se em Aldi, Lidl.$/
     )
-    await client.postJson('/carrinho/marcar', { done: [(await rowOf(client, 'leite'))?.id], open: [] })
-    await write(client, 'leite')
-    assert.match(await listText(client), /«leite» voltou do cesto à lista: 1. Continua a comprar-se em Lidl./)
+    await client.postJson('/carrinho/marcar', { done: [(await findItemRow(client, 'leite'))?.id], open: [] })
+    await submitEntry(client, 'leite')
+    assert.match(await getListText(client), /«leite» voltou do cesto à lista: 1. Continua a comprar-se em Lidl./)
     const paste = (await client.postJson('/carrinho/', { entry: 'pão\nleite\nsal\nsal' })).json() as { message: string }
     assert.match(paste.message, /2 já lá estavam: somaram-se. 2 continuam a comprar-se em: Lidl · Aldi./)
-    await client.postJson('/carrinho/marcar', { done: [(await rowOf(client, 'sal'))?.id], open: [] })
-    await write(client, '✓ sal')
-    assert.match(await listText(client), /«sal» já vinha marcado e está no cesto: 4. Continua a comprar-se em Aldi./)
+    await client.postJson('/carrinho/marcar', { done: [(await findItemRow(client, 'sal'))?.id], open: [] })
+    await submitEntry(client, '✓ sal')
+    assert.match(await getListText(client), /«sal» já vinha marcado e está no cesto: 4. Continua a comprar-se em Aldi./)
     // Taken for another by one line of the paste, it is not said to be where it was.
-    const both = (await client.postJson('/carrinho/', { entry: 'chá\nchá @Lidl' })).json() as { message: string }
-    assert.match(both.message, /1 não tinha loja e passou a ter: Lidl.$/)
+    const mixed = (await client.postJson('/carrinho/', { entry: 'chá\nchá @Lidl' })).json() as { message: string }
+    assert.match(mixed.message, /1 não tinha loja e passou a ter: Lidl.$/)
   })
 
   test('boxes are more of a box, and the row and the message say so', async t => {
     const client = await signedIn(t, site.server)
-    const state = async () =>
-      (await rows(client)).map(({ tipo, thousandths, unit }) => `${thousandths / 1000} ${unit} ${tipo}`)
-    await write(client, '1 caixa ovos')
-    await write(client, '2 caixas ovos')
-    assert.match(await listText(client), /«ovos» já está na lista: 1 caixa\./)
-    await pressOffer(client, 'Passar a 2 caixas')
-    assert.match(await listText(client), /ovos: 2 caixas\./)
-    await write(client, '2 caixas de ovos')
-    await listText(client)
-    await pressOffer(client, 'Mais 2 caixas')
-    assert.deepEqual(await state(), ['4 caixas ovos'])
-    assert.match(await undo(client), /Anulado. ovos: 2 caixas./)
-    await write(client, '2 caixas de ovos')
-    await listText(client)
-    await pressOffer(client, 'Mais 2 caixas')
-    assert.match(await listText(client), /«ovos» já estava na lista: agora são 4 caixas./)
+    const summarise = async () =>
+      (await getItemRows(client)).map(({ tipo, thousandths, unit }) => `${thousandths / 1000} ${unit} ${tipo}`)
+    await submitEntry(client, '1 caixa ovos')
+    await submitEntry(client, '2 caixas ovos')
+    assert.match(await getListText(client), /«ovos» já está na lista: 1 caixa\./)
+    await submitFollowUp(client, 'Passar a 2 caixas')
+    assert.match(await getListText(client), /ovos: 2 caixas\./)
+    await submitEntry(client, '2 caixas de ovos')
+    await getListText(client)
+    await submitFollowUp(client, 'Mais 2 caixas')
+    assert.deepEqual(await summarise(), ['4 caixas ovos'])
+    assert.match(await submitUndo(client), /Anulado. ovos: 2 caixas./)
+    await submitEntry(client, '2 caixas de ovos')
+    await getListText(client)
+    await submitFollowUp(client, 'Mais 2 caixas')
+    assert.match(await getListText(client), /«ovos» já estava na lista: agora são 4 caixas./)
   })
 
   test('a name from right to left leaves the sentence around it in order, and what turns directions is taken off', async t => {
     const client = await signedIn(t, site.server)
-    await write(client, '2 kg תפוזים @חנות')
+    await submitEntry(client, '2 kg תפוזים @חנות')
     const { text } = await client.get('/carrinho/')
     assert.ok(text.includes('Adicionado: \u2068תפוזים\u2069, 2 kg, \u2068חנות\u2069.'), text)
-    await write(client, '\u202e2 kg \u2066pão\u2069 @\u202aLidl\u202c')
+    await submitEntry(client, '\u202e2 kg \u2066pão\u2069 @\u202aLidl\u202c')
     await client.get('/carrinho/')
     await client.addItem({ tipo: '\u202eSal', quantidade: 1, local: 'Al\u2069di' }, { note: 'fi\u202bno\u202c' })
     assert.deepEqual(
-      (await rows(client)).map(({ tipo, local }) => `${tipo} ${local}`),
+      (await getItemRows(client)).map(({ tipo, local }) => `${tipo} ${local}`),
       ['Sal Aldi', 'pão Lidl', 'תפוזים חנות']
     )
     await client.post('/listas/', { name: 'Festa \u202eana' })
@@ -400,27 +413,28 @@ describe('quick entry', () => {
   test('the form in fields says what is there as the line does, and what the guide sends is a row each', async t => {
     const client = await signedIn(t, site.server)
     const bread = { tipo: 'Pão', local: 'Lidl' }
-    for (let time = 0; time < 2; time++) assert.equal((await client.addItem({ ...bread, quantidade: 2 })).status, 303)
+    for (let attempt = 0; attempt < 2; attempt++)
+      assert.equal((await client.addItem({ ...bread, quantidade: 2 })).status, 303)
     assert.deepEqual(
-      (await rows(client)).map(({ quantidade }) => quantidade),
+      (await getItemRows(client)).map(({ quantidade }) => quantidade),
       [2]
     )
     await client.get('/carrinho/')
-    await client.postRaw('/carrinho/', firstReleasesForm(client, { ...bread, quantidade: 1 }))
+    await client.postRaw('/carrinho/', legacyAddForm(client, { ...bread, quantidade: 1 }))
     assert.deepEqual(
-      (await rows(client)).map(({ quantidade }) => quantidade),
+      (await getItemRows(client)).map(({ quantidade }) => quantidade),
       [1, 2]
     )
   })
 
   test('sent again, it adds nothing, even after its items were deleted', async t => {
     const client = await signedIn(t, site.server)
-    await write(client, 'pão\nleite', 'one-paste')
-    const added = await rows(client)
+    await submitEntry(client, 'pão\nleite', 'one-paste')
+    const added = await getItemRows(client)
     assert.equal(added.length, 2)
     for (const { id } of added) await client.postJson('/carrinho/apagar', { id })
-    assert.equal((await write(client, 'pão\nleite', 'one-paste')).status, 303)
-    assert.deepEqual(await rows(client), [])
+    assert.equal((await submitEntry(client, 'pão\nleite', 'one-paste')).status, 303)
+    assert.deepEqual(await getItemRows(client), [])
   })
 
   test('is kept through a login and an expired form', async t => {

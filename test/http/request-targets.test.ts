@@ -1,61 +1,61 @@
 import assert from 'node:assert/strict'
 import net from 'node:net'
 import { describe, test } from 'node:test'
-import { eventually, sharedSite, withinMs } from '../helper.ts'
+import { eventually, sharedSite, TIMEOUTS } from '../helper.ts'
 
-interface Answer {
+interface RawResponse {
   status: number
   headers: Map<string, string>
   text: string
 }
 
 /** What a server answers to exactly these bytes, until it closes the connection; the first answer of several. */
-function exchange(port: number, bytes: string): Promise<Answer> {
+function sendRaw(port: number, bytes: string): Promise<RawResponse> {
   return new Promise((resolve, reject) => {
     const chunks: Buffer[] = []
     const socket = net.connect(port, '127.0.0.1', () => socket.write(Buffer.from(bytes, 'latin1')))
-    socket.setTimeout(withinMs.answer, () => socket.destroy(new Error('no answer')))
+    socket.setTimeout(TIMEOUTS.response, () => socket.destroy(new Error('no answer')))
     socket.on('data', chunk => chunks.push(chunk))
     socket.once('error', reject)
     socket.once('close', () => {
-      const whole = Buffer.concat(chunks).toString()
-      const [head = '', text = ''] = whole.split(/\r\n\r\n([\s\S]*)/)
-      const [first = '', ...lines] = head.split('\r\n')
+      const raw = Buffer.concat(chunks).toString()
+      const [head = '', text = ''] = raw.split(/\r\n\r\n([\s\S]*)/)
+      const [statusLine = '', ...lines] = head.split('\r\n')
       const headers = new Map(lines.map(line => [line.replace(/:.*/, '').toLowerCase(), line.replace(/^[^:]*: ?/, '')]))
-      resolve({ status: Number(/^HTTP\/1\.1 (\d{3})/.exec(first)?.[1]), headers, text })
+      resolve({ status: Number(/^HTTP\/1\.1 (\d{3})/.exec(statusLine)?.[1]), headers, text })
     })
   })
 }
 
 describe('a request for what is no path', () => {
   const site = sharedSite('sqlite')
-  const ask = (line: string, ...headers: string[]) =>
-    exchange(
+  const send = (line: string, ...headers: string[]) =>
+    sendRaw(
       site.server.port,
       `${[line, ...(headers.some(name => /^host:/i.test(name)) ? [] : ['Host: here']), ...headers, 'Connection: close'].join('\r\n')}\r\n\r\n`
     )
-  const isOurs = ({ headers }: Answer) =>
+  const hasAppHeaders = ({ headers }: RawResponse) =>
     headers.get('x-served-by') === site.server.name && headers.get('x-content-type-options') === 'nosniff'
 
   test('gets 400, as a page, as JSON and as an API’s problem', async () => {
     for (const target of ['/%', '/%zz', '/listas/%c3']) {
       for (const method of ['GET', 'HEAD', 'POST', 'DELETE']) {
-        const answer = await ask(`${method} ${target} HTTP/1.1`, 'Accept: text/html', 'Accept-Language: es')
-        assert.equal(answer.status, 400, `${method} ${JSON.stringify(target)}`)
-        assert.ok(isOurs(answer), target)
-        assert.equal(answer.headers.get('set-cookie'), undefined)
-        if (method === 'GET') assert.match(answer.text, /<html lang="es/, target)
+        const response = await send(`${method} ${target} HTTP/1.1`, 'Accept: text/html', 'Accept-Language: es')
+        assert.equal(response.status, 400, `${method} ${JSON.stringify(target)}`)
+        assert.ok(hasAppHeaders(response), target)
+        assert.equal(response.headers.get('set-cookie'), undefined)
+        if (method === 'GET') assert.match(response.text, /<html lang="es/, target)
       }
     }
-    const asJson = await ask('GET /% HTTP/1.1', 'Accept: application/json')
+    const asJson = await send('GET /% HTTP/1.1', 'Accept: application/json')
     assert.equal((JSON.parse(asJson.text) as { error: string }).error, 'bad_request')
-    const problem = await ask('GET /api/v1/lists/% HTTP/1.1')
+    const problem = await send('GET /api/v1/lists/% HTTP/1.1')
     assert.match(problem.headers.get('content-type') ?? '', /^application\/problem\+json/)
     assert.equal((JSON.parse(problem.text) as { status: number }).status, 400)
   })
 
   test('is in the log as one that was refused', async () => {
-    await ask('GET /%log HTTP/1.1')
+    await send('GET /%log HTTP/1.1')
     await eventually(() => assert.ok(site.server.logs.some(line => line.includes('refused at the URL'))))
   })
 
@@ -69,18 +69,18 @@ describe('a request for what is no path', () => {
       '/\\evil.example',
       '//login'
     ]) {
-      const answer = await ask(`GET ${target} HTTP/1.1`, 'Accept: text/html')
-      assert.equal(answer.status, 404, target)
-      assert.equal(answer.headers.get('location'), undefined, target)
-      assert.doesNotMatch(answer.text, /(?:href|action|value)="(?:\/\/|\/\\)/, target)
+      const response = await send(`GET ${target} HTTP/1.1`, 'Accept: text/html')
+      assert.equal(response.status, 404, target)
+      assert.equal(response.headers.get('location'), undefined, target)
+      assert.doesNotMatch(response.text, /(?:href|action|value)="(?:\/\/|\/\\)/, target)
     }
   })
 
   test('of another protocol gets 400', async () => {
     for (const bytes of ['PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n', 'get / HTTP/1.1\r\nHost: here\r\n\r\n']) {
-      const answer = await exchange(site.server.port, bytes)
-      assert.equal(answer.status, 400, bytes)
-      assert.ok(isOurs(answer), bytes)
+      const response = await sendRaw(site.server.port, bytes)
+      assert.equal(response.status, 400, bytes)
+      assert.ok(hasAppHeaders(response), bytes)
     }
   })
 })

@@ -1,51 +1,51 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { siteWithMail } from '../helper/mailbox.ts'
+import { sharedSiteWithMail } from '../helper/mailbox.ts'
 import {
+  ApiClient,
   Client,
-  cli,
+  createApiToken,
   findInput,
   forEachEngine,
-  idOf,
+  getAccountIdByEmail,
+  needsOwnProcess,
   newAccount,
-  ownProcess,
-  Program,
+  runCli,
   type Scope,
   signedIn,
-  tokenFor,
   visibleText
 } from '../helper.ts'
 
-const NEXT = 'uma frase nova e comprida'
-const CHOICE = { new_password: NEXT, new_password_again: NEXT }
+const NEW_PASSWORD = 'uma frase nova e comprida'
+const PASSWORD_FORM = { new_password: NEW_PASSWORD, new_password_again: NEW_PASSWORD }
 
 forEachEngine('revoking all API tokens', engine => {
-  const site = siteWithMail(engine)
+  const site = sharedSiteWithMail(engine)
 
   /** An account with a read and a write token. `statuses` are those of an API request with each. */
-  const withTokens = async (t: Scope) => {
+  const createAccountWithTokens = async (t: Scope) => {
     const { email } = (await signedIn(t, site.server)).account
-    const tokens = [await tokenFor(site, email, 'read'), await tokenFor(site, email, 'write')]
+    const tokens = [await createApiToken(site, email, 'read'), await createApiToken(site, email, 'write')]
     const statuses = () =>
-      Promise.all(tokens.map(async token => (await new Program(site.server, token).get('/lists')).status))
+      Promise.all(tokens.map(async token => (await new ApiClient(site.server, token).get('/lists')).status))
     return { email, statuses }
   }
   const openResetPage = async (t: Scope, email: string) => {
     const client = new Client(t, site.server)
     await client.get('/recuperar')
     await client.post('/recuperar', { email })
-    const link = await site.mailbox.resetLink(email)
+    const link = await site.mailbox.waitForResetLink(email)
     await client.get(link)
     return { client, link }
   }
   const isSelected = (page: string) => findInput(page, 'revoke_tokens')?.checked !== undefined
 
   test('a password reset revokes the tokens of its account by default, and no others', async t => {
-    const [ana, rui] = [await withTokens(t), await withTokens(t)]
+    const [ana, rui] = [await createAccountWithTokens(t), await createAccountWithTokens(t)]
     const { client, link } = await openResetPage(t, ana.email)
     assert.ok(isSelected(client.page))
     const revoke_tokens = findInput(client.page, 'revoke_tokens')?.value ?? ''
-    assert.equal((await client.post(link, { ...CHOICE, revoke_tokens })).status, 303)
+    assert.equal((await client.post(link, { ...PASSWORD_FORM, revoke_tokens })).status, 303)
     assert.deepEqual(await ana.statuses(), [401, 401])
     assert.deepEqual(await rui.statuses(), [200, 200])
     assert.match(visibleText((await client.get('/login')).text), /2 tokens da API foram revogados/)
@@ -53,26 +53,26 @@ forEachEngine('revoking all API tokens', engine => {
   })
 
   test('a reset without the field keeps the tokens, and a rejected form keeps the choice and revokes nothing', async t => {
-    const ana = await withTokens(t)
+    const ana = await createAccountWithTokens(t)
     const { client, link } = await openResetPage(t, ana.email)
-    const mistyped = { ...CHOICE, new_password_again: 'outra' }
+    const mistyped = { ...PASSWORD_FORM, new_password_again: 'outra' }
     assert.ok(isSelected((await client.post(link, { ...mistyped, revoke_tokens: '1' })).text))
     assert.ok(!isSelected((await client.post(link, mistyped)).text))
 
-    const expired = await client.post(link, { ...CHOICE, revoke_tokens: '1', csrf_token: 'expired' })
+    const expired = await client.post(link, { ...PASSWORD_FORM, revoke_tokens: '1', csrf_token: 'expired' })
     assert.equal(expired.status, 403)
     assert.equal(findInput(expired.text, 'revoke_tokens')?.value, '1')
 
     await client.get(link)
-    assert.equal((await client.post(link, CHOICE)).status, 303)
-    assert.equal((await client.post(link, { ...CHOICE, revoke_tokens: '1' })).status, 410)
+    assert.equal((await client.post(link, PASSWORD_FORM)).status, 303)
+    assert.equal((await client.post(link, { ...PASSWORD_FORM, revoke_tokens: '1' })).status, 410)
     assert.deepEqual(await ana.statuses(), [200, 200])
   })
 
   test('the form for changing the password says that tokens stay valid, if there are any', async t => {
     const ana = await signedIn(t, site.server)
     assert.doesNotMatch((await ana.get('/conta')).text, /não revoga os tokens/)
-    await tokenFor(site, ana.account.email)
+    await createApiToken(site, ana.account.email)
     assert.match((await ana.get('/conta')).text, /não revoga os tokens/)
   })
 
@@ -82,12 +82,12 @@ forEachEngine('revoking all API tokens', engine => {
       await site.database.query(`create trigger concurrent ${trigger}`)
       t.after(() => site.database.query('drop trigger concurrent'))
     }
-    const listValid = (id: number) =>
+    const listValidTokens = (id: number) =>
       site.database.query(`select id from tokens where account_id = ${id} and revoked_at is null`)
 
     test('a token is refused if the password is replaced while the token is being created', async t => {
       const ana = await signedIn(t, site.server)
-      const id = await idOf(site.database, ana.account.email)
+      const id = await getAccountIdByEmail(site.database, ana.account.email)
       await withTrigger(
         t,
         `before insert on tokens begin update clientes set password = '!' where id_cliente = ${id}; end`
@@ -96,25 +96,25 @@ forEachEngine('revoking all API tokens', engine => {
       const form = { name: 'Telefone', scope: 'write', days: '0', password: ana.account.password }
       const { text } = await ana.post('/conta/tokens', form)
       assert.doesNotMatch(text, /carrinho_[\dA-Za-z]{38}/)
-      assert.deepEqual(await listValid(id), [])
+      assert.deepEqual(await listValidTokens(id), [])
     })
 
     test('a reset revokes a token that is created just before its transaction commits', async t => {
-      const { email } = await withTokens(t)
-      const id = await idOf(site.database, email)
+      const { email } = await createAccountWithTokens(t)
+      const id = await getAccountIdByEmail(site.database, email)
       const { client, link } = await openResetPage(t, email)
       await withTrigger(
         t,
         `after delete on sessions begin update tokens set revoked_at = null where account_id = ${id}; end`
       )
-      assert.equal((await client.post(link, { ...CHOICE, revoke_tokens: '1' })).status, 303)
-      assert.deepEqual(await listValid(id), [])
+      assert.equal((await client.post(link, { ...PASSWORD_FORM, revoke_tokens: '1' })).status, 303)
+      assert.deepEqual(await listValidTokens(id), [])
     })
   }
 
-  test('carrinho token revoke revokes the tokens of one account, and counts them', ownProcess, async t => {
-    const [ana, rui] = [await withTokens(t), await withTokens(t)]
-    const revoke = (email: string) => cli(['token', 'revoke', email], site.database.env)
+  test('carrinho token revoke revokes the tokens of one account, and counts them', needsOwnProcess, async t => {
+    const [ana, rui] = [await createAccountWithTokens(t), await createAccountWithTokens(t)]
+    const revoke = (email: string) => runCli(['token', 'revoke', email], site.database.env)
     for (const count of [2, 0]) {
       const { code, stdout, stderr } = await revoke(ana.email.toUpperCase())
       assert.deepEqual([code, stdout], [0, `revoked ${count} token(s)\n`], stderr)
@@ -126,9 +126,13 @@ forEachEngine('revoking all API tokens', engine => {
     assert.match(unknown.stderr, /there is no account/)
   })
 
-  test('carrinho user passwd keeps the tokens, and says how to revoke them', ownProcess, async t => {
-    const ana = await withTokens(t)
-    const { code, stderr } = await cli(['user', 'passwd', ana.email, '--password-stdin'], site.database.env, NEXT)
+  test('carrinho user passwd keeps the tokens, and says how to revoke them', needsOwnProcess, async t => {
+    const ana = await createAccountWithTokens(t)
+    const { code, stderr } = await runCli(
+      ['user', 'passwd', ana.email, '--password-stdin'],
+      site.database.env,
+      NEW_PASSWORD
+    )
     assert.equal(code, 0, stderr)
     assert.match(stderr, /2 API token\(s\).*carrinho token revoke/)
     assert.deepEqual(await ana.statuses(), [200, 200])

@@ -2,34 +2,34 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { before, test } from 'node:test'
 import type { FastifyInstance, RouteOptions } from 'fastify'
-import { type RequestDocument, readingOf } from '../helper/api-bodies.ts'
-import { serveHere } from '../helper/in-process.ts'
-import { newMailbox } from '../helper/mailbox.ts'
+import { createSchemaSampler, type OpenApiRequestDocument } from '../helper/api-bodies.ts'
+import { startInProcessSite } from '../helper/in-process.ts'
+import { createMailbox } from '../helper/mailbox.ts'
 import { startOpenIdProvider } from '../helper/openid.ts'
 import {
   type Account,
-  addedIn,
+  ApiClient,
+  buildMultipartForm,
   Client,
+  createApiToken,
+  createPhoto,
+  createTempFolder,
   forEachEngine,
-  formWith,
-  Program,
-  photo,
-  type Reply,
+  parseAddedPicture,
   request,
-  sendPicture,
-  sessionCookie,
+  SESSION_COOKIE_NAME,
   signedIn,
   suiteScope,
-  tempFolder,
-  tokenFor
+  type TestResponse,
+  uploadPictureViaApi
 } from '../helper.ts'
 
 /**
  * Each route of the site, by the least that somebody has to be. HEAD goes with GET, and what is below `/listas/:list` is at
  * `/carrinho` for one's own first list. A new route is written down here, too.
  */
-const WHO_MAY = {
-  anybody: `
+const ROUTES_BY_ACCESS = {
+  public: `
     GET /
     GET /api
     GET /api/v1/openapi.json
@@ -169,28 +169,30 @@ const WHO_MAY = {
     POST /listas/:list/repor
     POST /listas/importar/:list/anular`
 }
-type Least = keyof typeof WHO_MAY
+type AccessLevel = keyof typeof ROUTES_BY_ACCESS
 
 interface Route {
   method: string
   url: string
-  least: Least
+  access: AccessLevel
 }
-const ROUTES: Route[] = Object.entries(WHO_MAY).flatMap(([least, text]) =>
+const ROUTES: Route[] = Object.entries(ROUTES_BY_ACCESS).flatMap(([least, text]) =>
   text
     .trim()
     .split(/\s*\n\s*/)
     .flatMap(line => {
       const [url = '', ...methods] = line.split(' ').reverse()
-      return methods.map(method => ({ method, url, least: least as Least }))
+      return methods.map(method => ({ method, url, access: least as AccessLevel }))
     })
 )
-const nameOf = ({ method, url }: Pick<Route, 'method' | 'url'>) => `${method} ${url}`
+const formatRoute = ({ method, url }: Pick<Route, 'method' | 'url'>) => `${method} ${url}`
 const isRead = ({ method }: Pick<Route, 'method'>) => method === 'GET' || method === 'HEAD'
-const isOfList = ({ url }: Pick<Route, 'url'>) => url.includes('/:list')
-const isOfApi = ({ url }: Pick<Route, 'url'>) => url.startsWith('/api/v1')
-const withHeads = ROUTES.flatMap(route => (route.method === 'GET' ? [route, { ...route, method: 'HEAD' }] : [route]))
-const forMembers = withHeads.filter(({ least }) => least !== 'anybody' && least !== 'who has the link')
+const isListRoute = ({ url }: Pick<Route, 'url'>) => url.includes('/:list')
+const isApiRoute = ({ url }: Pick<Route, 'url'>) => url.startsWith('/api/v1')
+const routesWithHead = ROUTES.flatMap(route =>
+  route.method === 'GET' ? [route, { ...route, method: 'HEAD' }] : [route]
+)
+const authenticatedRoutes = routesWithHead.filter(({ access }) => access !== 'public' && access !== 'who has the link')
 
 const ROLES = ['reader', 'writer', 'owner'] as const
 type Role = (typeof ROLES)[number]
@@ -198,95 +200,107 @@ type Role = (typeof ROLES)[number]
 /** Of the list that is tried, and of nothing else. */
 const SECRET = 'Xarope de bordo'
 
-interface Person {
+interface User {
   client: Client & { account: Account }
-  program: Program
+  apiClient: ApiClient
 }
-interface Shared {
+interface SharedList {
   list: string
   item: string
   picture: string
   /** The other list of a request that names two. */
   other?: string
   /** By which the list's members are named. */
-  members: Map<Person, string>
+  members: Map<User, string>
 }
 
 forEachEngine('who may what', engine => {
   const scope = suiteScope()
   const registered: RouteOptions[] = []
-  let site: Awaited<ReturnType<typeof serveHere>>
-  let document: RequestDocument
+  let site: Awaited<ReturnType<typeof startInProcessSite>>
+  let document: OpenApiRequestDocument
 
   before(async () => {
     // Neither is asked anything: with them all routes are there.
-    const [provider, mailbox] = [await startOpenIdProvider(scope), await newMailbox()]
-    const note = (app: FastifyInstance) => app.addHook('onRoute', route => void registered.push(route))
-    site = await serveHere(scope, note, { ...provider.env, ...mailbox.env, FILES_DIR: await tempFolder(scope) }, engine)
-    document = (await request(`${site.url}/api/v1/openapi.json`)).json() as RequestDocument
+    const [provider, mailbox] = [await startOpenIdProvider(scope), await createMailbox()]
+    const recordRoutes = (app: FastifyInstance) => app.addHook('onRoute', route => void registered.push(route))
+    site = await startInProcessSite(
+      scope,
+      recordRoutes,
+      { ...provider.env, ...mailbox.env, FILES_DIR: await createTempFolder(scope) },
+      engine
+    )
+    document = (await request(`${site.url}/api/v1/openapi.json`)).json() as OpenApiRequestDocument
   })
 
-  const newPerson = async (): Promise<Person> => {
+  const createUser = async (): Promise<User> => {
     const client = await signedIn(scope, site)
-    return { client, program: new Program(site, await tokenFor(site, client.account.email, 'write')) }
+    return { client, apiClient: new ApiClient(site, await createApiToken(site, client.account.email, 'write')) }
   }
 
   /** A list with an item and its picture, and these people on it. */
-  const share = async (owner: Person, people: [Person, 'reader' | 'writer'][]): Promise<Shared> => {
-    const { program } = owner
-    const { id: list } = (await program.post('/lists', { name: `Com ${SECRET}` })).json() as { id: string }
-    const added = await program.post(`/lists/${list}/items`, { name: SECRET })
+  const createSharedList = async (owner: User, invitees: [User, 'reader' | 'writer'][]): Promise<SharedList> => {
+    const { apiClient } = owner
+    const { id: list } = (await apiClient.post('/lists', { name: `Com ${SECRET}` })).json() as { id: string }
+    const added = await apiClient.post(`/lists/${list}/items`, { name: SECRET })
     const { id: item } = added.json() as { id: string }
-    const { id: picture } = addedIn(await sendPicture(program, `/lists/${list}/items/${item}/pictures`, await photo()))
-    for (const [person, role] of people) {
-      const { url } = (await program.post(`/lists/${list}/invitations`, { role })).json() as { url: string }
-      assert.equal((await person.program.post(`/invitations/${url.split('/').at(-1)}/accept`)).status, 200)
+    const { id: picture } = parseAddedPicture(
+      await uploadPictureViaApi(apiClient, `/lists/${list}/items/${item}/pictures`, await createPhoto())
+    )
+    for (const [user, role] of invitees) {
+      const { url } = (await apiClient.post(`/lists/${list}/invitations`, { role })).json() as { url: string }
+      assert.equal((await user.apiClient.post(`/invitations/${url.split('/').at(-1)}/accept`)).status, 200)
     }
-    const answer = (await program.get(`/lists/${list}/members`)).json() as { members: { id: string }[] }
-    const ids = answer.members.map(({ id }) => id)
+    const body = (await apiClient.get(`/lists/${list}/members`)).json() as { members: { id: string }[] }
+    const ids = body.members.map(({ id }) => id)
     return {
       list,
       item,
       picture,
-      members: new Map([owner, ...people.map(([person]) => person)].map((one, n) => [one, ids[n] ?? '']))
+      members: new Map([owner, ...invitees.map(([user]) => user)].map((member, n) => [member, ids[n] ?? '']))
     }
   }
 
   /** What a program could send there. */
-  const bodyOf = ({ method, url }: Route, { list, item, other }: Shared): string | undefined => {
+  const buildApiBody = ({ method, url }: Route, { list, item, other }: SharedList): string | undefined => {
     const operations = document.paths[url.replace(/:(\w+)/g, '{$1}')]
     const schema = operations?.[method.toLowerCase()]?.requestBody?.content['application/json']?.schema
     if (!schema) return undefined
-    const body = readingOf(document).sample(schema) as Record<string, unknown>
+    const body = createSchemaSampler(document).sample(schema) as Record<string, unknown>
     if (typeof body !== 'object') return JSON.stringify(body)
-    const isOfItems = Array.isArray(body.items) && typeof body.items[0] === 'string'
+    const hasItemIds = Array.isArray(body.items) && typeof body.items[0] === 'string'
     return JSON.stringify({
       ...body,
       ...('to' in body && { to: other ?? 'first' }),
       ...('from' in body && { from: other ?? list }),
-      ...(isOfItems && { items: [item] })
+      ...(hasItemIds && { items: [item] })
     })
   }
 
   /** The fields of all forms of a list at once: a route that let the wrong person in would change something. */
-  const formOf = ({ url }: Route, { list, item = '', picture = '', other }: Shared): Record<string, string> => ({
+  const buildForm = ({ url }: Route, { list, item = '', picture = '', other }: SharedList): Record<string, string> => ({
     ...{ entry: 'sal', name: 'Sal', id: item, done: item, step: `${item}:1000`, hash: picture, version: '2' },
     ...{ template: '1', role: 'reader', do: 'mover', from: other ?? list, to: other ?? 'first' },
     ...(url.endsWith('/:item') && { product_type: 'Sal', quantity: '3', local: '' })
   })
 
   /** Sends what the route takes. `person` is undefined for somebody who is signed out. */
-  const ask = async (client: Client, person: Person | undefined, route: Route, of: Shared): Promise<Reply> => {
+  const callRoute = async (
+    client: Client,
+    user: User | undefined,
+    route: Route,
+    shared: SharedList
+  ): Promise<TestResponse> => {
     const { method, url } = route
-    const member = (person && of.members.get(person)) ?? '1'
-    const { list, item, picture } = of
+    const member = (user && shared.members.get(user)) ?? '1'
+    const { list, item, picture } = shared
     const values: Record<string, string> = { list, item, picture, hash: picture, member, version: '2', type: 'json' }
     const path = url.replace(/:(\w+)/g, (_, name) => values[name] ?? 'nada').replace('*', 'main.css')
-    if (isOfApi(route)) {
-      const body = method === 'POST' && path.endsWith('/pictures') ? await photo() : bodyOf(route, of)
+    if (isApiRoute(route)) {
+      const body = method === 'POST' && path.endsWith('/pictures') ? await createPhoto() : buildApiBody(route, shared)
       const type = path.endsWith('/pictures') ? 'image/jpeg' : 'application/json'
       const headers = {
-        ...(person && { authorization: `Bearer ${person.program.token}` }),
+        ...(user && { authorization: `Bearer ${user.apiClient.token}` }),
         ...(!isRead(route) && { 'content-type': type }),
         'idempotency-key': randomUUID(),
         'if-match': '*'
@@ -297,216 +311,235 @@ forEachEngine('who may what', engine => {
       const { page } = client
       // As JSON, because a stream has no end.
       const headers = url === '/eventos' ? { accept: 'application/json' } : undefined
-      const reply = await client.send(method, /procurar|sugestoes/.test(path) ? `${path}?q=xarope` : path, { headers })
+      const response = await client.send(method, /procurar|sugestoes/.test(path) ? `${path}?q=xarope` : path, {
+        headers
+      })
       // Nothing is a page without a form's token.
       if (method === 'HEAD') client.page = page
-      return reply
+      return response
     }
     const asJson = { accept: 'application/json' }
-    if (!/\/(fotografias|importar)$/.test(path)) return client.post(path, formOf(route, of), asJson)
-    const { type, body } = formWith({ csrf_token: client.csrf() ?? '' }, [{ bytes: await photo() }])
+    if (!/\/(fotografias|importar)$/.test(path)) return client.post(path, buildForm(route, shared), asJson)
+    const { type, body } = buildMultipartForm({ csrf_token: client.csrf() ?? '' }, [{ bytes: await createPhoto() }])
     return client.send(method, path, { headers: { ...asJson, 'content-type': type }, body })
   }
 
   /** One of the routes signs out. */
-  const askSignedIn = async (person: Person, route: Route, of: Shared): Promise<Reply> => {
-    const { client } = person
-    if (!client.cookies.has(sessionCookie)) {
+  const callRouteAs = async (user: User, route: Route, shared: SharedList): Promise<TestResponse> => {
+    const { client } = user
+    if (!client.cookies.has(SESSION_COOKIE_NAME)) {
       await client.login(client.account)
       await client.get('/conta')
     }
-    return ask(client, person, route, of)
+    return callRoute(client, user, route, shared)
   }
 
-  const itemsOf = async ({ program }: Person, { list }: Shared) => (await program.get(`/lists/${list}/items`)).json()
+  const getItems = async ({ apiClient }: User, { list }: SharedList) =>
+    (await apiClient.get(`/lists/${list}/items`)).json()
 
   /** All that a request could change of a list: its version, items, pictures, members and links. */
-  const stateOf = async (owner: Person, shared: Shared) => [
-    await itemsOf(owner, shared),
-    (await owner.program.get(`/lists/${shared.list}`)).json(),
+  const snapshot = async (owner: User, shared: SharedList) => [
+    await getItems(owner, shared),
+    (await owner.apiClient.get(`/lists/${shared.list}`)).json(),
     (await owner.client.getJson(`/listas/${shared.list}/partilhar`)).json()
   ]
 
   test('is written down for each route, and is what the route says', () => {
-    const found = registered
-      .flatMap(({ method, url, config }) => [method].flat().map(one => ({ method: one, url, needs: config?.needs })))
+    const routes = registered
+      .flatMap(({ method, url, config }) =>
+        [method].flat().map(name => ({ method: name, url, needs: config?.requiredRole }))
+      )
       .filter(({ method }) => method !== 'HEAD')
-    const ofFirst = found.filter(({ url }) => url.startsWith('/carrinho/'))
-    const others = found.filter(one => !ofFirst.includes(one))
-    assert.deepEqual(others.map(nameOf).sort(), ROUTES.map(nameOf).sort())
-    for (const { method, url } of ofFirst) {
+    const firstListRoutes = routes.filter(({ url }) => url.startsWith('/carrinho/'))
+    const others = routes.filter(candidate => !firstListRoutes.includes(candidate))
+    assert.deepEqual(others.map(formatRoute).sort(), ROUTES.map(formatRoute).sort())
+    for (const { method, url } of firstListRoutes) {
       assert.ok(
-        others.some(one => nameOf(one) === `${method} ${url.replace('/carrinho', '/listas/:list')}`),
+        others.some(candidate => formatRoute(candidate) === `${method} ${url.replace('/carrinho', '/listas/:list')}`),
         url
       )
     }
-    for (const one of others.filter(isOfList)) {
-      const { least } = ROUTES.find(route => nameOf(route) === nameOf(one)) as Route
-      assert.equal(one.needs ?? (isRead(one) ? 'reader' : 'writer'), least, nameOf(one))
+    for (const candidate of others.filter(isListRoute)) {
+      const { access } = ROUTES.find(route => formatRoute(route) === formatRoute(candidate)) as Route
+      assert.equal(candidate.needs ?? (isRead(candidate) ? 'reader' : 'writer'), access, formatRoute(candidate))
     }
   })
 
   test('lets nobody in who is signed out, whatever link for guests they have or had', async t => {
-    const owner = await newPerson()
-    const shared = await share(owner, [])
-    const linkFor = async (may: 'read' | 'write') => {
-      const made = await owner.program.post(`/lists/${shared.list}/guest-links`, { may })
-      const { id, url } = made.json() as { id: string; url: string }
+    const owner = await createUser()
+    const shared = await createSharedList(owner, [])
+    const createGuestLink = async (may: 'read' | 'write') => {
+      const created = await owner.apiClient.post(`/lists/${shared.list}/guest-links`, { may })
+      const { id, url } = created.json() as { id: string; url: string }
       return { id, path: new URL(url).pathname }
     }
-    const [reads, writes, revoked, ended] = [
-      await linkFor('read'),
-      await linkFor('write'),
-      await linkFor('write'),
-      await linkFor('write')
+    const [readLink, writeLink, revoked, expired] = [
+      await createGuestLink('read'),
+      await createGuestLink('write'),
+      await createGuestLink('write'),
+      await createGuestLink('write')
     ]
     const guests = [
-      { who: 'signed out', path: undefined },
-      { who: 'a guest who may see the list', path: reads.path, sees: 200, sends: 403 },
-      { who: 'a guest who may change it', path: writes.path, sees: 200, sends: 303 },
-      { who: 'a guest whose link was revoked', path: revoked.path, sees: 410, sends: 410 },
-      { who: 'a guest whose link has ended', path: ended.path, sees: 410, sends: 410 }
+      { label: 'signed out', path: undefined },
+      { label: 'a guest who may see the list', path: readLink.path, getStatus: 200, postStatus: 403 },
+      { label: 'a guest who may change it', path: writeLink.path, getStatus: 200, postStatus: 303 },
+      { label: 'a guest whose link was revoked', path: revoked.path, getStatus: 410, postStatus: 410 },
+      { label: 'a guest whose link has ended', path: expired.path, getStatus: 410, postStatus: 410 }
     ].map(guest => ({ ...guest, client: new Client(t, site) }))
     for (const { client, path } of guests) assert.equal((await client.get(path ?? '/login')).status, 200)
     await owner.client.get(`/listas/${shared.list}/partilhar`)
     await owner.client.post(`/listas/${shared.list}/partilhar/revogar`, { id: revoked.id })
-    await site.database.query(`update invitations set expires_at = 1 where id = '${ended.id}'`)
+    await site.database.query(`update invitations set expires_at = 1 where id = '${expired.id}'`)
 
-    for (const { who, client, path, sees, sends } of guests) {
-      for (const route of forMembers.filter(({ method }) => path === undefined || method !== 'HEAD')) {
-        const { status, headers, text } = await ask(client, undefined, route, shared)
-        const isPage = isRead(route) && !isOfApi(route) && route.url !== '/eventos'
-        const isRefused = isPage ? headers.location?.startsWith('/login?') : status === 401
-        assert.ok(isRefused && !text.includes(SECRET), `${who}: ${nameOf(route)} is ${status}`)
+    for (const { label, client, path, getStatus, postStatus } of guests) {
+      for (const route of authenticatedRoutes.filter(({ method }) => path === undefined || method !== 'HEAD')) {
+        const { status, headers, text } = await callRoute(client, undefined, route, shared)
+        const isPage = isRead(route) && !isApiRoute(route) && route.url !== '/eventos'
+        const isRejected = isPage ? headers.location?.startsWith('/login?') : status === 401
+        assert.ok(isRejected && !text.includes(SECRET), `${label}: ${formatRoute(route)} is ${status}`)
       }
       if (path === undefined) continue
       const page = await client.get(path)
-      assert.deepEqual([page.status, page.text.includes(SECRET)], [sees, sees === 200], who)
-      assert.equal((await client.post(path, { entry: 'sal' })).status, sends, who)
+      assert.deepEqual([page.status, page.text.includes(SECRET)], [getStatus, getStatus === 200], label)
+      assert.equal((await client.post(path, { entry: 'sal' })).status, postStatus, label)
     }
-    const { items } = (await itemsOf(owner, shared)) as { items: { name: string }[] }
+    const { items } = (await getItems(owner, shared)) as { items: { name: string }[] }
     assert.deepEqual(items.map(({ name }) => name).sort(), [SECRET, 'sal'])
   })
 
   test('lets anybody have what needs no account', async t => {
     const client = new Client(t, site)
     await client.get('/login')
-    for (const route of withHeads.filter(({ least }) => least === 'anybody')) {
-      const { status, headers } = await ask(client, undefined, route, {} as Shared)
-      const isSentAway =
+    for (const route of routesWithHead.filter(({ access }) => access === 'public')) {
+      const { status, headers } = await callRoute(client, undefined, route, {} as SharedList)
+      const isDenied =
         status === 401 || status === 403 || headers.location?.endsWith(`next=${encodeURIComponent(route.url)}`)
-      assert.ok(status < 500 && !isSentAway, `${nameOf(route)} is ${status} ${headers.location}`)
+      assert.ok(status < 500 && !isDenied, `${formatRoute(route)} is ${status} ${headers.location}`)
     }
   })
 
-  for (const who of ['stranger', 'former member'] as const) {
-    test(`answers a ${who} as it does where there is no such list`, async () => {
-      const [owner, person] = [await newPerson(), await newPerson()]
-      const shared = await share(owner, who === 'stranger' ? [] : [[person, 'writer']])
-      const member = shared.members.get(person)
-      if (member) assert.equal((await owner.program.delete(`/lists/${shared.list}/members/${member}`)).status, 200)
-      const before = await stateOf(owner, shared)
-      for (const route of forMembers) {
-        const here = await askSignedIn(person, route, shared)
-        assert.ok(!here.text.includes(SECRET) && !here.text.includes('.jpg'), `${nameOf(route)} shows it`)
-        if (route.url === '/eventos') assert.ok(!here.text.includes(`"list":${shared.list},`))
-        if (!isOfList(route)) continue
-        const nowhere = await askSignedIn(person, route, { ...shared, list: '999999999' })
-        assert.equal(here.status, nowhere.status, nameOf(route))
+  for (const caller of ['stranger', 'former member'] as const) {
+    test(`answers a ${caller} as it does where there is no such list`, async () => {
+      const [owner, user] = [await createUser(), await createUser()]
+      const shared = await createSharedList(owner, caller === 'stranger' ? [] : [[user, 'writer']])
+      const member = shared.members.get(user)
+      if (member) assert.equal((await owner.apiClient.delete(`/lists/${shared.list}/members/${member}`)).status, 200)
+      const before = await snapshot(owner, shared)
+      for (const route of authenticatedRoutes) {
+        const response = await callRouteAs(user, route, shared)
+        assert.ok(!response.text.includes(SECRET) && !response.text.includes('.jpg'), `${formatRoute(route)} shows it`)
+        if (route.url === '/eventos') assert.ok(!response.text.includes(`"list":${shared.list},`))
+        if (!isListRoute(route)) continue
+        const unknownListResponse = await callRouteAs(user, route, { ...shared, list: '999999999' })
+        assert.equal(response.status, unknownListResponse.status, formatRoute(route))
         // What has nothing to show leads on to the list, which is not there.
-        if (isRead(route)) assert.ok(here.status === 404 || route.url.endsWith('/marcados'), nameOf(route))
+        if (isRead(route)) assert.ok(response.status === 404 || route.url.endsWith('/marcados'), formatRoute(route))
       }
-      assert.deepEqual(await stateOf(owner, shared), before)
+      assert.deepEqual(await snapshot(owner, shared), before)
     })
   }
 
-  for (const who of ['stranger', 'former member', 'reader'] as const) {
-    test(`lets no ${who} reach a list, its items or its pictures by way of a list of their own`, async () => {
-      const [owner, person] = [await newPerson(), await newPerson()]
-      const shared = await share(owner, who === 'stranger' ? [] : [[person, who === 'reader' ? who : 'writer']])
-      if (who === 'former member')
-        await owner.program.delete(`/lists/${shared.list}/members/${shared.members.get(person)}`)
-      const before = await stateOf(owner, shared)
-      const idOf = async (path: string) =>
-        ((await person.program.post(path, { name: 'Sal' })).json() as { id: string }).id
-      const list = await idOf('/lists')
-      for (const route of ROUTES.filter(({ least }) => least === 'reader' || least === 'writer')) {
-        const { status, text, headers } = await askSignedIn(person, route, { ...shared, list })
-        assert.ok(status < 500 && !text.includes(SECRET) && headers['content-type'] !== 'image/jpeg', nameOf(route))
+  for (const caller of ['stranger', 'former member', 'reader'] as const) {
+    test(`lets no ${caller} reach a list, its items or its pictures by way of a list of their own`, async () => {
+      const [owner, user] = [await createUser(), await createUser()]
+      const shared = await createSharedList(
+        owner,
+        caller === 'stranger' ? [] : [[user, caller === 'reader' ? caller : 'writer']]
+      )
+      if (caller === 'former member')
+        await owner.apiClient.delete(`/lists/${shared.list}/members/${shared.members.get(user)}`)
+      const before = await snapshot(owner, shared)
+      const createAt = async (path: string) =>
+        ((await user.apiClient.post(path, { name: 'Sal' })).json() as { id: string }).id
+      const list = await createAt('/lists')
+      for (const route of ROUTES.filter(({ access }) => access === 'reader' || access === 'writer')) {
+        const { status, text, headers } = await callRouteAs(user, route, { ...shared, list })
+        assert.ok(
+          status < 500 && !text.includes(SECRET) && headers['content-type'] !== 'image/jpeg',
+          formatRoute(route)
+        )
       }
-      for (const route of ROUTES.filter(one => /^POST .*(:list\/(mover?|copy|fill)|encher)$/.test(nameOf(one)))) {
-        const item = await idOf(`/lists/${list}/items`)
-        const { status } = await askSignedIn(person, route, { ...shared, list, item, other: shared.list })
-        assert.ok(status !== 400 && status < 500, `${nameOf(route)} is ${status}`)
+      for (const route of ROUTES.filter(candidate =>
+        /^POST .*(:list\/(mover?|copy|fill)|encher)$/.test(formatRoute(candidate))
+      )) {
+        const item = await createAt(`/lists/${list}/items`)
+        const { status } = await callRouteAs(user, route, { ...shared, list, item, other: shared.list })
+        assert.ok(status !== 400 && status < 500, `${formatRoute(route)} is ${status}`)
       }
-      if (who !== 'reader') assert.ok(!(await person.program.get('/export')).text.includes(SECRET))
-      assert.deepEqual(await stateOf(owner, shared), before)
+      if (caller !== 'reader') assert.ok(!(await user.apiClient.get('/export')).text.includes(SECRET))
+      assert.deepEqual(await snapshot(owner, shared), before)
     })
   }
 
   test('tells each member of a list’s versions, by session and by token, and no guest', async () => {
-    const [owner, writer, reader] = [await newPerson(), await newPerson(), await newPerson()]
-    const { list } = await share(owner, [
+    const [owner, writer, reader] = [await createUser(), await createUser(), await createUser()]
+    const { list } = await createSharedList(owner, [
       [writer, 'writer'],
       [reader, 'reader']
     ])
-    const withToken = (token: string | undefined) =>
+    const getEventsWithToken = (token: string | undefined) =>
       request(`${site.url}/eventos`, { headers: { accept: 'application/json', authorization: `Bearer ${token}` } })
-    for (const { client, program } of [owner, writer, reader]) {
-      for (const { text } of [await client.getJson('/eventos'), await withToken(program.token)])
+    for (const { client, apiClient } of [owner, writer, reader]) {
+      for (const { text } of [await client.getJson('/eventos'), await getEventsWithToken(apiClient.token)])
         assert.ok(text.includes(`"list":${list},`))
     }
-    const { url } = (await owner.program.post(`/lists/${list}/guest-links`, {})).json() as { url: string }
-    assert.equal((await withToken(url.split('/').at(-1))).status, 401)
+    const { url } = (await owner.apiClient.post(`/lists/${list}/guest-links`, {})).json() as { url: string }
+    assert.equal((await getEventsWithToken(url.split('/').at(-1))).status, 401)
   })
 
   test('lets a member take nobody else off a list', async () => {
-    const [owner, writer, reader] = [await newPerson(), await newPerson(), await newPerson()]
-    const { list, members } = await share(owner, [
+    const [owner, writer, reader] = [await createUser(), await createUser(), await createUser()]
+    const { list, members } = await createSharedList(owner, [
       [writer, 'writer'],
       [reader, 'reader']
     ])
-    for (const person of [writer, reader]) {
+    for (const user of [writer, reader]) {
       for (const [other, id] of members) {
-        if (other !== person) assert.equal((await person.program.delete(`/lists/${list}/members/${id}`)).status, 403)
+        if (other !== user) assert.equal((await user.apiClient.delete(`/lists/${list}/members/${id}`)).status, 403)
       }
     }
   })
 
   for (const role of ROLES) {
     test(`refuses the ${role} what needs more, and nothing else`, async () => {
-      const [owner, person] = [await newPerson(), await newPerson()]
-      const shared = await share(owner, role === 'owner' ? [] : [[person, role]])
-      const who = role === 'owner' ? owner : person
+      const [owner, user] = [await createUser(), await createUser()]
+      const shared = await createSharedList(owner, role === 'owner' ? [] : [[user, role]])
+      const actor = role === 'owner' ? owner : user
       /** What would leave nothing to ask for comes last. */
-      const ends = (route: Route) =>
+      const destructiveness = (route: Route) =>
         [
           /^(?!GET|HEAD)/,
           /guardar$|^DELETE .*:item$/,
           /apagar-lista$|^DELETE .*:list$/,
           /partilhar\/sair$|:member$/
-        ].findLastIndex(one => one.test(nameOf(route)))
-      for (const route of withHeads.filter(isOfList).toSorted((a, b) => ends(a) - ends(b))) {
-        const { status, text } = await askSignedIn(who, route, shared)
-        if (who !== owner) assert.ok(!text.includes(owner.client.account.email), `${nameOf(route)} shows an e-mail`)
-        const isAllowed = ROLES.indexOf(role) >= ROLES.indexOf(route.least as Role)
+        ].findLastIndex(pattern => pattern.test(formatRoute(route)))
+      for (const route of routesWithHead
+        .filter(isListRoute)
+        .toSorted((a, b) => destructiveness(a) - destructiveness(b))) {
+        const { status, text } = await callRouteAs(actor, route, shared)
+        if (actor !== owner)
+          assert.ok(!text.includes(owner.client.account.email), `${formatRoute(route)} shows an e-mail`)
+        const isAllowed = ROLES.indexOf(role) >= ROLES.indexOf(route.access as Role)
         // A page that one may not see says so in words.
-        const refused = isRead(route) && !isOfApi(route) ? /^403 / : /^403 .*"not_allowed"/
-        if (!isAllowed) assert.match(`${status} ${text}`, refused, nameOf(route))
+        const forbidden = isRead(route) && !isApiRoute(route) ? /^403 / : /^403 .*"not_allowed"/
+        if (!isAllowed) assert.match(`${status} ${text}`, forbidden, formatRoute(route))
         else if (isRead(route))
-          assert.ok(status === 200 || route.url.endsWith('/marcados'), `${nameOf(route)} is ${status}`)
-        else assert.ok(![401, 403].includes(status) && status < 500, `${nameOf(route)} is ${status}`)
+          assert.ok(status === 200 || route.url.endsWith('/marcados'), `${formatRoute(route)} is ${status}`)
+        else assert.ok(![401, 403].includes(status) && status < 500, `${formatRoute(route)} is ${status}`)
       }
     })
   }
 
   test('is less for a program whose token only reads', async () => {
-    const { client, program } = await newPerson()
-    const shared = await share({ client, program }, [])
-    const reads = { client, program: new Program(site, await tokenFor(site, client.account.email, 'read')) }
-    for (const route of forMembers.filter(isOfApi)) {
-      const { status } = await ask(client, reads, route, shared)
-      assert.equal(status === 403, !isRead(route), `${nameOf(route)} is ${status}`)
+    const { client, apiClient } = await createUser()
+    const shared = await createSharedList({ client, apiClient }, [])
+    const readOnlyUser = {
+      client,
+      apiClient: new ApiClient(site, await createApiToken(site, client.account.email, 'read'))
+    }
+    for (const route of authenticatedRoutes.filter(isApiRoute)) {
+      const { status } = await callRoute(client, readOnlyUser, route, shared)
+      assert.equal(status === 403, !isRead(route), `${formatRoute(route)} is ${status}`)
     }
   })
 })

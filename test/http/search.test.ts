@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { Client, findTags, forEachEngine, sharedSite, signedIn, visibleText } from '../helper.ts'
 
-interface Answer {
+interface SearchResult {
   more: boolean
   items: { id: number; name: string; quantity: number; unit: string; list: { id: number | 'first'; name: string } }[]
 }
@@ -10,27 +10,33 @@ interface Answer {
 forEachEngine('searching one’s lists', engine => {
   const site = sharedSite(engine)
 
-  const find = async (client: Client, query: string): Promise<Answer> => {
-    const reply = await client.getJson(`/procurar?${new URLSearchParams({ q: query })}`)
-    assert.equal(reply.status, 200, reply.text)
-    return reply.json() as Answer
+  const search = async (client: Client, query: string): Promise<SearchResult> => {
+    const response = await client.getJson(`/procurar?${new URLSearchParams({ q: query })}`)
+    assert.equal(response.status, 200, response.text)
+    return response.json() as SearchResult
   }
-  const names = async (client: Client, query: string) => (await find(client, query)).items.map(({ name }) => name)
+  const searchNames = async (client: Client, query: string) =>
+    (await search(client, query)).items.map(({ name }) => name)
 
-  const idOf = async (client: { account: { email: string } }) => {
+  const getAccountId = async (client: { account: { email: string } }) => {
     const [row] = await site.database.query(`select id_cliente from clientes where email = '${client.account.email}'`)
     return Number(row?.id_cliente)
   }
 
   /** Another list with one item on it. */
-  const addList = async (accountId: number, name: string, type: string, more: Record<string, number> = {}) => {
-    const columns = { owner_id: accountId, version: 0, created_at: Date.now(), ...more }
+  const addList = async (
+    accountId: number,
+    name: string,
+    itemName: string,
+    extraColumns: Record<string, number> = {}
+  ) => {
+    const columns = { owner_id: accountId, version: 0, created_at: Date.now(), ...extraColumns }
     await site.database.query(
       `insert into lists (name, ${Object.keys(columns).join(', ')}) values ('${name}', ${Object.values(columns).join(', ')})`
     )
     const [list] = await site.database.query(`select id from lists where owner_id = ${accountId} and name = '${name}'`)
     await site.database.query(
-      `insert into compras (id_cliente, list_id, tipo, quantidade, local) values (${accountId}, ${list?.id}, '${type}', 1, '')`
+      `insert into compras (id_cliente, list_id, tipo, quantidade, local) values (${accountId}, ${list?.id}, '${itemName}', 1, '')`
     )
     return Number(list?.id)
   }
@@ -59,7 +65,7 @@ forEachEngine('searching one’s lists', engine => {
       ['   ', []],
       ['', []]
     ] as const) {
-      assert.deepEqual(await names(client, query), expected, query)
+      assert.deepEqual(await searchNames(client, query), expected, query)
     }
   })
 
@@ -74,56 +80,58 @@ forEachEngine('searching one’s lists', engine => {
       ['\\', ['c\\d']],
       ["' or 1=1 --", []]
     ] as const) {
-      assert.deepEqual(await names(client, query), expected, query)
+      assert.deepEqual(await searchNames(client, query), expected, query)
     }
   })
 
   test('says on which list each is, put away or not, and leaves out lists that were deleted', async t => {
     const client = await signedIn(t, site.server)
-    const accountId = await idOf(client)
+    const accountId = await getAccountId(client)
     await client.addItem({ tipo: 'sal da primeira' })
     const now = Date.now()
     const party = await addList(accountId, 'Festa', 'sal da festa')
-    const away = await addList(accountId, 'Natal', 'sal do Natal', { put_away_at: now })
+    const archived = await addList(accountId, 'Natal', 'sal do Natal', { put_away_at: now })
     await addList(accountId, 'Velha', 'sal da velha', { removed_at: now })
-    const { items } = await find(client, 'sal')
+    const { items } = await search(client, 'sal')
     assert.deepEqual(
       items.map(({ name, list }) => [name, list.id]).sort(),
       [
         ['sal da festa', party],
         ['sal da primeira', 'first'],
-        ['sal do Natal', away]
+        ['sal do Natal', archived]
       ].sort()
     )
     const page = await client.get('/procurar?q=sal')
     const links = findTags(page.text, 'a').map(({ href }) => href)
-    assert.ok(links.includes('/carrinho/') && links.includes(`/listas/${party}/`) && links.includes(`/listas/${away}/`))
+    assert.ok(
+      links.includes('/carrinho/') && links.includes(`/listas/${party}/`) && links.includes(`/listas/${archived}/`)
+    )
     assert.ok(visibleText(page.text).includes('Natal lista arquivada'))
   })
 
   test('finds nothing of another account’s', async t => {
     const other = await signedIn(t, site.server)
     await other.addItem({ tipo: 'segredo' })
-    await addList(await idOf(other), 'Outra', 'segredo')
+    await addList(await getAccountId(other), 'Outra', 'segredo')
     const client = await signedIn(t, site.server)
     await client.addItem({ tipo: 'meu' })
-    assert.deepEqual(await names(client, 'segredo'), [])
-    assert.equal((await names(other, 'segredo')).length, 2)
+    assert.deepEqual(await searchNames(client, 'segredo'), [])
+    assert.equal((await searchNames(other, 'segredo')).length, 2)
   })
 
   test('shows a hundred of many and says that there are more', async t => {
     const client = await signedIn(t, site.server)
-    const accountId = await idOf(client)
+    const accountId = await getAccountId(client)
     const rows = Array.from({ length: 2300 }, (_, n) =>
       n === 0 ? `(${accountId}, 'o mais antigo', 1, '')` : `(${accountId}, 'artigo ${n}', 1, '')`
     )
     await site.database.query(`insert into compras (id_cliente, tipo, quantidade, local) values ${rows.join(', ')}`)
-    const many = await find(client, 'artigo')
+    const many = await search(client, 'artigo')
     assert.equal(many.items.length, 100)
     assert.equal(many.more, true)
-    assert.deepEqual(await names(client, 'artigo 2299'), ['artigo 2299'])
+    assert.deepEqual(await searchNames(client, 'artigo 2299'), ['artigo 2299'])
     // On the last of the pages that are read.
-    assert.deepEqual(await names(client, 'o mais antigo'), ['o mais antigo'])
+    assert.deepEqual(await searchNames(client, 'o mais antigo'), ['o mais antigo'])
   })
 
   test('keeps what was typed, and takes anything for a query', async t => {
@@ -136,11 +144,11 @@ forEachEngine('searching one’s lists', engine => {
       'nada=1',
       'q=%00'
     ]) {
-      const reply = await client.get(`/procurar?${query}`)
-      assert.equal(reply.status, 200, query)
-      assert.doesNotMatch(reply.text, /"><script>/)
+      const response = await client.get(`/procurar?${query}`)
+      assert.equal(response.status, 200, query)
+      assert.doesNotMatch(response.text, /"><script>/)
     }
-    const visitor = new Client(t, site.server)
-    assert.equal((await visitor.get('/procurar?q=a')).headers.location, '/login?next=%2Fprocurar%3Fq%3Da')
+    const anonymous = new Client(t, site.server)
+    assert.equal((await anonymous.get('/procurar?q=a')).headers.location, '/login?next=%2Fprocurar%3Fq%3Da')
   })
 })

@@ -1,62 +1,62 @@
 import assert from 'node:assert/strict'
 import { describe, type TestContext, test } from 'node:test'
-import { sessionCookies } from '../../src/http/request/cookies.ts'
+import { createSessionCookieCodec } from '../../src/http/request/cookies.ts'
 import {
-  addPhoto,
+  addPictureViaForm,
   Client,
+  createFilesDir,
+  createPhoto,
   eventually,
+  findPicturePaths,
   findTags,
-  folderOfFiles,
   forEachEngine,
   newAccount,
-  photo,
-  photosOn,
-  type Reply,
+  SESSION_COOKIE_NAME,
   type Site,
-  sessionCookie,
-  sessionSecret,
   sharedSite,
-  signedIn
+  signedIn,
+  TEST_SESSION_SECRET,
+  type TestResponse
 } from '../helper.ts'
 
 const HOUR_MS = 60 * 60_000
 const OLD_SECRET = 'a secret that is being rotated out'
 
 /** The cookies that a response sets, by name, each with whether it outlives the browser. */
-function readCookies({ headers }: Reply): Record<string, boolean> {
+function readCookies({ headers }: TestResponse): Record<string, boolean> {
   const lines = (headers['set-cookie'] ?? []).filter(line => !line.includes('Max-Age=0'))
   return Object.fromEntries(lines.map(line => [line.split('=', 1)[0], /Max-Age|Expires/i.test(line)]))
 }
 
-const isTicked = ({ text }: Reply): boolean => /name="shared"[^>]* checked/.test(text)
+const isTicked = ({ text }: TestResponse): boolean => /name="shared"[^>]* checked/.test(text)
 
 async function logInShared(t: TestContext, { server }: Site) {
   const { account } = await signedIn(t, server)
   const client = new Client(t, server)
   await client.get('/login')
-  const reply = await client.post('/login', { ...account, shared: '1' })
-  assert.equal(reply.status, 303)
-  return { client, account, reply }
+  const response = await client.post('/login', { ...account, shared: '1' })
+  assert.equal(response.status, 303)
+  return { client, account, response }
 }
 
 describe('a session on a shared computer', () => {
   const site = sharedSite('sqlite', {
-    SESSION_SECRET: `${sessionSecret},${OLD_SECRET}`,
-    FILES_DIR: folderOfFiles(),
+    SESSION_SECRET: `${TEST_SESSION_SECRET},${OLD_SECRET}`,
+    FILES_DIR: createFilesDir(),
     FILES_MS: '60000'
   })
 
   test('starts with a session cookie, and without a known-browser cookie', async t => {
-    const { client, reply } = await logInShared(t, site)
-    assert.deepEqual(readCookies(reply), { [sessionCookie]: false })
+    const { client, response } = await logInShared(t, site)
+    assert.deepEqual(readCookies(response), { [SESSION_COOKIE_NAME]: false })
     assert.ok(await client.isSignedIn())
   })
 
   test('can be chosen at sign-up', async t => {
     const client = new Client(t, site.server)
     await client.get('/signup')
-    const reply = await client.post('/signup', { ...newAccount(), shared: '1' })
-    assert.deepEqual(readCookies(reply), { [sessionCookie]: false, carrinho_flash: false })
+    const response = await client.post('/signup', { ...newAccount(), shared: '1' })
+    assert.deepEqual(readCookies(response), { [SESSION_COOKIE_NAME]: false, carrinho_flash: false })
   })
 
   test('stays chosen when the login or sign-up form is rejected', async t => {
@@ -70,19 +70,19 @@ describe('a session on a shared computer', () => {
   test('stays shared after a password change', async t => {
     const { client, account } = await logInShared(t, site)
     await client.get('/conta')
-    const next = 'uma frase nova e comprida'
-    const form = { password: account.password, new_password: next, new_password_again: next }
+    const newPassword = 'uma frase nova e comprida'
+    const form = { password: account.password, new_password: newPassword, new_password_again: newPassword }
     assert.deepEqual(readCookies(await client.post('/conta/password', form)), {
-      [sessionCookie]: false,
+      [SESSION_COOKIE_NAME]: false,
       carrinho_flash: false
     })
   })
 
   test('stays shared when its cookie is signed again with a new secret', async t => {
     const { client } = await logInShared(t, site)
-    const id = String(client.cookies.get(sessionCookie)).slice(0, 32)
-    client.cookies.set(sessionCookie, sessionCookies([OLD_SECRET]).write(id))
-    assert.deepEqual(readCookies(await client.get('/carrinho/')), { [sessionCookie]: false })
+    const id = String(client.cookies.get(SESSION_COOKIE_NAME)).slice(0, 32)
+    client.cookies.set(SESSION_COOKIE_NAME, createSessionCookieCodec([OLD_SECRET]).encode(id))
+    assert.deepEqual(readCookies(await client.get('/carrinho/')), { [SESSION_COOKIE_NAME]: false })
   })
 
   test('stores the last list and the language only until the browser closes', async t => {
@@ -97,9 +97,9 @@ describe('a session on a shared computer', () => {
     const { client } = await logInShared(t, site)
     await client.addItem()
     const [item] = await client.items()
-    await addPhoto(client, Number(item?.id), await photo())
+    await addPictureViaForm(client, Number(item?.id), await createPhoto())
     await client.get(`/carrinho/artigo/${item?.id}/fotografias`)
-    const { status, headers } = await client.get(String(photosOn(client.page)[0]))
+    const { status, headers } = await client.get(String(findPicturePaths(client.page)[0]))
     assert.deepEqual([status, headers['cache-control']], [200, 'no-store'])
   })
 
@@ -113,7 +113,7 @@ describe('a session on a shared computer', () => {
     const { client, account } = await logInShared(t, site)
     await site.database.query('delete from sessions')
     assert.equal(isTicked(await client.get('/login')), true)
-    assert.deepEqual(readCookies(await client.tryLogin(account)), { [sessionCookie]: true, carrinho_known: true })
+    assert.deepEqual(readCookies(await client.tryLogin(account)), { [SESSION_COOKIE_NAME]: true, carrinho_known: true })
   })
 })
 
@@ -122,15 +122,15 @@ forEachEngine('the lifetime of a session on a shared computer', engine => {
 
   test('is 12 hours, and use does not extend it', async t => {
     const { client } = await logInShared(t, site)
-    const own = `address = '${client.address}'`
-    const read = async () => {
-      const [row] = await site.database.query(`select * from sessions where ${own}`)
+    const condition = `address = '${client.address}'`
+    const readSession = async () => {
+      const [row] = await site.database.query(`select * from sessions where ${condition}`)
       return { lifetimeMs: Number(row?.expires_at) - Number(row?.created_at), lastSeenAt: Number(row?.last_seen_at) }
     }
-    assert.equal((await read()).lifetimeMs, 12 * HOUR_MS)
-    await site.database.query(`update sessions set last_seen_at = 0 where ${own}`)
+    assert.equal((await readSession()).lifetimeMs, 12 * HOUR_MS)
+    await site.database.query(`update sessions set last_seen_at = 0 where ${condition}`)
     await client.get('/carrinho/')
-    await eventually(async () => assert.ok((await read()).lastSeenAt > 0))
-    assert.equal((await read()).lifetimeMs, 12 * HOUR_MS)
+    await eventually(async () => assert.ok((await readSession()).lastSeenAt > 0))
+    assert.equal((await readSession()).lifetimeMs, 12 * HOUR_MS)
   })
 })

@@ -1,26 +1,26 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { accept, invite, join } from '../helper/invitations.ts'
+import { acceptInvitation, createInvitationLink, joinList } from '../helper/invitations.ts'
 import { type Account, type Client, forEachEngine, type Scope, sharedSite, signedIn, visibleText } from '../helper.ts'
 
-type Person = Client & { account: Account }
+type SignedInClient = Client & { account: Account }
 
 forEachEngine('a shared list', engine => {
   const site = sharedSite(engine)
 
-  const two = async (t: Scope, form: Record<string, string> = {}) => {
+  const setUpSharedList = async (t: Scope, form: Record<string, string> = {}) => {
     const ana = await signedIn(t, site.server)
     const rui = await signedIn(t, site.server)
     await ana.addItem({ tipo: 'Maçãs' })
-    return { ana, rui, base: await join(ana, rui, form) }
+    return { ana, rui, base: await joinList(ana, rui, form) }
   }
-  const namesOn = async (client: Client, base: string) => {
-    const reply = await client.getJson(`${base}/`)
-    return reply.status === 200
-      ? (reply.json() as { items: { tipo: string }[] }).items.map(({ tipo }) => tipo)
-      : reply.status
+  const getNamesOrStatus = async (client: Client, base: string) => {
+    const response = await client.getJson(`${base}/`)
+    return response.status === 200
+      ? (response.json() as { items: { tipo: string }[] }).items.map(({ tipo }) => tipo)
+      : response.status
   }
-  const idOf = async ({ account }: Person) => {
+  const getAccountId = async ({ account }: SignedInClient) => {
     const [row] = await site.database.query(`select id_cliente from clientes where email = '${account.email}'`)
     return String(row?.id_cliente)
   }
@@ -30,41 +30,41 @@ forEachEngine('a shared list', engine => {
   }
 
   test('is changed by all who were invited, and each sees what the other did', async t => {
-    const { ana, rui, base } = await two(t)
+    const { ana, rui, base } = await setUpSharedList(t)
     assert.match(base, /^\/listas\/\d+$/)
-    assert.deepEqual(await namesOn(rui, base), ['Maçãs'])
+    assert.deepEqual(await getNamesOrStatus(rui, base), ['Maçãs'])
     assert.equal((await add(rui, base, 'pão')).status, 303)
     assert.deepEqual((await ana.items()).map(({ tipo }) => tipo).sort(), ['Maçãs', 'pão'])
-    assert.deepEqual(await namesOn(rui, '/carrinho'), [], 'his own first list is another one')
+    assert.deepEqual(await getNamesOrStatus(rui, '/carrinho'), [], 'his own first list is another one')
   })
 
   test('can only be seen by a reader, who is told whom to ask', async t => {
-    const { rui, base } = await two(t, { role: 'reader' })
-    assert.deepEqual(await namesOn(rui, base), ['Maçãs'])
-    const refused = await add(rui, base, 'pão')
-    assert.equal(refused.status, 403)
-    assert.match(visibleText(refused.text), /Ana Sousa/)
-    assert.deepEqual(await namesOn(rui, base), ['Maçãs'])
+    const { rui, base } = await setUpSharedList(t, { role: 'reader' })
+    assert.deepEqual(await getNamesOrStatus(rui, base), ['Maçãs'])
+    const rejected = await add(rui, base, 'pão')
+    assert.equal(rejected.status, 403)
+    assert.match(visibleText(rejected.text), /Ana Sousa/)
+    assert.deepEqual(await getNamesOrStatus(rui, base), ['Maçãs'])
   })
 
   test('offers nobody what they may not do', async t => {
-    const { ana, rui, base } = await two(t, { role: 'reader' })
+    const { ana, rui, base } = await setUpSharedList(t, { role: 'reader' })
     const [item] = (await ana.items()) as { id: number }[]
     await ana.get('/carrinho/')
     await ana.post('/listas/', { name: 'Modelo', template: '1' })
     const bea = await signedIn(t, site.server)
     await bea.post('/listas/', { name: 'Modelo da Bea', template: '1' })
-    await join(ana, bea)
+    await joinList(ana, bea)
     const pages = ['', 'historico', 'historico/1', 'opcoes', 'texto', 'imprimir', `artigo/${item?.id}`]
     for (const path of [...pages, `artigo/${item?.id}/fotografias`]) {
       const page = await rui.get(`${base}/${path}`)
       assert.equal(page.status, 200, path)
-      const sent = [...page.text.matchAll(/(?:form)?action="([^"]*)"/g)].map(([, action]) => action)
-      const left = page.text.includes('disabled')
+      const actions = [...page.text.matchAll(/(?:form)?action="([^"]*)"/g)].map(([, action]) => action)
+      const disabledActions = page.text.includes('disabled')
         ? [`${base}/marcar`, `${base}/limpar`, `${base}/artigo/${item?.id}`]
         : []
       assert.deepEqual(
-        sent.filter(action => action !== '/idioma' && !left.includes(action ?? '')),
+        actions.filter(action => action !== '/idioma' && !disabledActions.includes(action ?? '')),
         [],
         path
       )
@@ -79,106 +79,106 @@ forEachEngine('a shared list', engine => {
   })
 
   test('is not there for a stranger, nor for who was taken off it or left', async t => {
-    const { ana, rui, base } = await two(t)
-    const stranger = await signedIn(t, site.server)
-    const never = await stranger.get('/listas/999999999/')
-    assert.equal((await stranger.get(`${base}/`)).status, 404)
-    assert.equal(never.status, 404)
+    const { ana, rui, base } = await setUpSharedList(t)
+    const otherUser = await signedIn(t, site.server)
+    const unknownList = await otherUser.get('/listas/999999999/')
+    assert.equal((await otherUser.get(`${base}/`)).status, 404)
+    assert.equal(unknownList.status, 404)
 
     await ana.get('/carrinho/partilhar')
-    const id = await idOf(rui)
+    const id = await getAccountId(rui)
     const removed = await ana.post('/carrinho/partilhar/papel', { id, role: 'none', operation: 'tirar-o-rui' })
     assert.equal(removed.status, 303)
-    assert.equal(await namesOn(rui, base), 404)
+    assert.equal(await getNamesOrStatus(rui, base), 404)
     assert.equal((await rui.post(`${base}/`, { entry: 'pão' })).status, 404)
 
     const bea = await signedIn(t, site.server)
-    const many = await invite(ana, { many: '1' })
-    assert.equal((await accept(bea, many)).status, 303)
+    const reusableLink = await createInvitationLink(ana, { many: '1' })
+    assert.equal((await acceptInvitation(bea, reusableLink)).status, 303)
     await ana.get('/carrinho/partilhar')
-    await ana.post('/carrinho/partilhar/papel', { id: await idOf(bea), role: 'none', operation: 'tirar-a-bea' })
-    assert.equal((await accept(bea, many)).status, 409, 'a link for several brings nobody back')
-    assert.equal(await join(ana, bea), base)
+    await ana.post('/carrinho/partilhar/papel', { id: await getAccountId(bea), role: 'none', operation: 'tirar-a-bea' })
+    assert.equal((await acceptInvitation(bea, reusableLink)).status, 409, 'a link for several brings nobody back')
+    assert.equal(await joinList(ana, bea), base)
     await bea.get(`${base}/partilhar`)
     assert.equal((await bea.post(`${base}/partilhar/sair`, {})).headers.location, '/listas/')
-    assert.equal(await namesOn(bea, base), 404)
+    assert.equal(await getNamesOrStatus(bea, base), 404)
   })
 
   test('lets one person in by a link, and says why it lets in no other', async t => {
     const ana = await signedIn(t, site.server)
     const [rui, bea] = [await signedIn(t, site.server), await signedIn(t, site.server)]
-    const link = await invite(ana)
-    assert.equal((await accept(rui, link)).status, 303)
+    const link = await createInvitationLink(ana)
+    assert.equal((await acceptInvitation(rui, link)).status, 303)
     assert.match(visibleText((await bea.get(link)).text), /já foi usado/)
     assert.equal((await bea.post(link, {})).status, 409)
 
-    const many = await invite(ana, { many: '1' })
-    assert.equal((await accept(bea, many)).status, 303)
+    const reusableLink = await createInvitationLink(ana, { many: '1' })
+    assert.equal((await acceptInvitation(bea, reusableLink)).status, 303)
     const carlos = await signedIn(t, site.server)
-    assert.equal((await accept(carlos, many)).status, 303)
+    assert.equal((await acceptInvitation(carlos, reusableLink)).status, 303)
 
-    const cancelled = await invite(ana)
+    const cancelled = await createInvitationLink(ana)
     await ana.get('/carrinho/partilhar')
     const [, id = ''] = /revogar">.*?name="id" value="([\w-]+)"/s.exec(ana.page) ?? []
     assert.equal((await ana.post('/carrinho/partilhar/revogar', { id })).status, 303)
     const dora = await signedIn(t, site.server)
-    const closed = [visibleText((await dora.get(cancelled)).text), visibleText((await dora.get(many)).text)]
+    const closed = [visibleText((await dora.get(cancelled)).text), visibleText((await dora.get(reusableLink)).text)]
     assert.ok(
       closed.some(text => /foi cancelado/.test(text)),
       closed.join()
     )
 
-    const old = await invite(ana)
+    const expired = await createInvitationLink(ana)
     await site.database.query(`update invitations set expires_at = 1 where used_at is null and revoked_at is null`)
-    assert.match(visibleText((await dora.get(old)).text), /passou do prazo/)
+    assert.match(visibleText((await dora.get(expired)).text), /passou do prazo/)
     assert.equal((await dora.get('/convite/nunca-existiu')).status, 404)
   })
 
   test('has room for fifty people beside its owner, which is said at the button and to who comes too late', async t => {
     const ana = await signedIn(t, site.server)
     const rui = await signedIn(t, site.server)
-    const link = await invite(ana)
-    const list = `(select id from lists where first_of = ${await idOf(ana)})`
+    const link = await createInvitationLink(ana)
+    const list = `(select id from lists where first_of = ${await getAccountId(ana)})`
     for (let n = 1; n <= 50; n++) {
       const row = `${list}, ${9_000_000 + n}, 'writer', ${n}`
       await site.database.query(`insert into list_members (list_id, account_id, role, joined_at) values (${row})`)
     }
-    const late = await accept(rui, link)
+    const late = await acceptInvitation(rui, link)
     assert.equal(late.status, 409)
     assert.match(visibleText(late.text), /pode ter 50 pessoas além do dono/)
     await ana.get('/carrinho/partilhar')
-    const refused = await ana.post('/carrinho/partilhar', { operation: 'mais-um' })
-    assert.equal(refused.status, 409)
-    assert.match(refused.text, /id="e-invite">Uma lista pode ter 50 pessoas/)
+    const rejected = await ana.post('/carrinho/partilhar', { operation: 'mais-um' })
+    assert.equal(rejected.status, 409)
+    assert.match(rejected.text, /id="e-invite">Uma lista pode ter 50 pessoas/)
   })
 
   test('invites who has no account yet: after signing up they go on to the invitation', async t => {
     const ana = await signedIn(t, site.server)
-    const link = await invite(ana)
-    const visitor = await signedIn(t, site.server)
-    await visitor.logout()
-    const page = await visitor.get(link)
+    const link = await createInvitationLink(ana)
+    const newcomer = await signedIn(t, site.server)
+    await newcomer.logout()
+    const page = await newcomer.get(link)
     assert.match(visibleText(page.text), /Ana Sousa/)
     assert.match(page.text, new RegExp(`/signup\\?next=${link}`))
     assert.equal(page.headers['x-robots-tag'], 'noindex')
-    await visitor.get(`/signup?next=${link}`)
-    const signedUp = await visitor.post('/signup', {
+    await newcomer.get(`/signup?next=${link}`)
+    const signedUp = await newcomer.post('/signup', {
       email: `${link.slice(9, 20)}@example.org`,
       password: 'uma frase só minha',
       name: 'Eva',
       next: link
     })
     assert.equal(signedUp.headers.location, link)
-    assert.equal((await accept(visitor, link)).status, 303)
+    assert.equal((await acceptInvitation(newcomer, link)).status, 303)
   })
 
   test('goes to somebody who stays when its owner deletes the account, with all that is on it', async t => {
-    const { ana, rui, base } = await two(t)
+    const { ana, rui, base } = await setUpSharedList(t)
     await add(rui, base, 'pão')
     await ana.get('/conta/apagar')
-    const left = await ana.post('/conta/apagar', { password: ana.account.password })
-    assert.equal(left.status, 303, visibleText(left.text))
-    assert.deepEqual(((await namesOn(rui, base)) as string[]).sort(), ['Maçãs', 'pão'])
+    const deleted = await ana.post('/conta/apagar', { password: ana.account.password })
+    assert.equal(deleted.status, 303, visibleText(deleted.text))
+    assert.deepEqual(((await getNamesOrStatus(rui, base)) as string[]).sort(), ['Maçãs', 'pão'])
     assert.equal((await add(rui, base, 'sal')).status, 303)
     const history = await rui.getJson(`${base}/historico`)
     const { changes } = history.json() as { changes: { text: string; who: string }[] }
@@ -191,24 +191,24 @@ forEachEngine('a shared list', engine => {
   })
 
   test('can be handed over, and its former owner may still write', async t => {
-    const { ana, rui, base } = await two(t)
+    const { ana, rui, base } = await setUpSharedList(t)
     await ana.get('/carrinho/partilhar')
-    const given = await ana.post('/carrinho/partilhar/papel', {
-      id: await idOf(rui),
+    const transferred = await ana.post('/carrinho/partilhar/papel', {
+      id: await getAccountId(rui),
       role: 'owner',
       operation: 'e-tua'
     })
-    assert.equal(given.headers.location, `${base}/partilhar`)
-    assert.deepEqual(await namesOn(ana, base), ['Maçãs'])
+    assert.equal(transferred.headers.location, `${base}/partilhar`)
+    assert.deepEqual(await getNamesOrStatus(ana, base), ['Maçãs'])
     assert.equal((await add(ana, base, 'pão')).status, 303)
-    assert.deepEqual(await namesOn(ana, '/carrinho'), [], 'another first list begins')
+    assert.deepEqual(await getNamesOrStatus(ana, '/carrinho'), [], 'another first list begins')
     assert.equal((await add(ana, '/carrinho', 'sal')).status, 303)
     await ana.get(`${base}/`)
     assert.equal((await ana.post(`${base}/apagar-lista`, {})).status, 403)
   })
 
   test('takes items from, and gives them to, the other lists of whoever moves them', async t => {
-    const { ana, rui, base } = await two(t)
+    const { ana, rui, base } = await setUpSharedList(t)
     const [item] = await ana.items()
     await rui.get(`${base}/mover`)
     const moved = await rui.post(`${base}/mover`, {
@@ -218,7 +218,7 @@ forEachEngine('a shared list', engine => {
       operation: 'para-mim'
     })
     assert.equal(moved.status, 303, visibleText(moved.text))
-    assert.deepEqual(await namesOn(rui, '/carrinho'), ['Maçãs'])
+    assert.deepEqual(await getNamesOrStatus(rui, '/carrinho'), ['Maçãs'])
     assert.deepEqual(await ana.items(), [])
     const { changes } = (await rui.getJson(`${base}/historico`)).json() as { changes: { version: number }[] }
     await rui.get(`${base}/historico`)
@@ -229,6 +229,6 @@ forEachEngine('a shared list', engine => {
       (await ana.items()).map(({ tipo }) => tipo),
       ['Maçãs']
     )
-    assert.deepEqual(await namesOn(rui, '/carrinho'), [])
+    assert.deepEqual(await getNamesOrStatus(rui, '/carrinho'), [])
   })
 })

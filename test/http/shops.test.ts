@@ -3,12 +3,12 @@ import { test } from 'node:test'
 import { MAX_SHOPS } from '../../src/lists/shops/learning.ts'
 import { type Client, eventually, findTags, forEachEngine, sharedSite, signedIn, visibleText } from '../helper.ts'
 
-const shopsOf = async (client: Client) => ((await client.getJson('/lojas')).json() as { shops: string[] }).shops
-const namesIn = async (client: Client, shop: string) =>
+const getShopOrder = async (client: Client) => ((await client.getJson('/lojas')).json() as { shops: string[] }).shops
+const getItemOrder = async (client: Client, shop: string) =>
   ((await client.getJson(`/lojas?loja=${encodeURIComponent(shop)}`)).json() as { names: string[] }).names
 
 /** The form of a button by its name to screen readers, with what the button adds. */
-function formWith(page: string, label: string): { action: string; fields: Record<string, string> } {
+function findFormByButton(page: string, label: string): { action: string; fields: Record<string, string> } {
   for (const form of page.split('<form').slice(1)) {
     const html = form.split('</form')[0] ?? ''
     const button = findTags(html, 'button').find(tag => tag['aria-label'] === label)
@@ -23,11 +23,11 @@ function formWith(page: string, label: string): { action: string; fields: Record
 forEachEngine('the page of shops', engine => {
   const site = sharedSite(engine)
 
-  const press = async (client: Client, page: string, label: string) => {
-    const { action, fields } = formWith((await client.get(page)).text, label)
-    const answer = await client.postRaw(action, fields)
-    assert.equal(answer.status, 303, visibleText(answer.text))
-    return { action, fields, location: answer.headers.location ?? '' }
+  const pressButton = async (client: Client, page: string, label: string) => {
+    const { action, fields } = findFormByButton((await client.get(page)).text, label)
+    const response = await client.postRaw(action, fields)
+    assert.equal(response.status, 303, visibleText(response.text))
+    return { action, fields, location: response.headers.location ?? '' }
   }
 
   test('says why no further shop gets an order', async t => {
@@ -42,40 +42,40 @@ forEachEngine('the page of shops', engine => {
     )
     await client.addItem({ tipo: 'Pão', local: 'Lidl' })
     const move = { shop: 'Lidl', name: 'Pão', end: '1' }
-    const refused = await client.postJson('/lojas/mover', move)
-    assert.equal(refused.status, 409)
+    const rejected = await client.postJson('/lojas/mover', move)
+    assert.equal(rejected.status, 409)
     const { headers, text } = await client.post('/lojas/mover', move)
     const page = headers.location ? (await client.get(headers.location)).text : text
-    assert.ok(visibleText(page).includes((refused.json() as { message: string }).message))
+    assert.ok(visibleText(page).includes((rejected.json() as { message: string }).message))
   })
 
   test('moves shops up and down without scripts, and says where they are', async t => {
     const client = await signedIn(t, site.server)
     for (const local of ['Aldi', 'Lidl', 'Talho']) await client.addItem({ tipo: 'Sal', local })
-    assert.deepEqual(await shopsOf(client), ['Aldi', 'Lidl', 'Talho'])
-    const { location, action, fields } = await press(client, '/lojas', 'Subir: Talho')
+    assert.deepEqual(await getShopOrder(client), ['Aldi', 'Lidl', 'Talho'])
+    const { location, action, fields } = await pressButton(client, '/lojas', 'Subir: Talho')
     assert.equal(location, '/lojas#p-1')
     assert.ok(visibleText((await client.get('/lojas')).text).includes('«Talho» está agora em 2.º lugar.'))
-    assert.deepEqual(await shopsOf(client), ['Aldi', 'Talho', 'Lidl'])
+    assert.deepEqual(await getShopOrder(client), ['Aldi', 'Talho', 'Lidl'])
     // The browser sent it again.
     await client.postRaw(action, fields)
-    assert.deepEqual(await shopsOf(client), ['Aldi', 'Talho', 'Lidl'])
-    await press(client, '/lojas', 'Descer: Aldi')
-    await press(client, '/lojas', 'Descer: Aldi')
-    assert.deepEqual(await shopsOf(client), ['Talho', 'Lidl', 'Aldi'])
+    assert.deepEqual(await getShopOrder(client), ['Aldi', 'Talho', 'Lidl'])
+    await pressButton(client, '/lojas', 'Descer: Aldi')
+    await pressButton(client, '/lojas', 'Descer: Aldi')
+    assert.deepEqual(await getShopOrder(client), ['Talho', 'Lidl', 'Aldi'])
   })
 
   test('is that of the list as it was, too', async t => {
     const client = await signedIn(t, site.server)
     for (const local of ['Aldi', 'Lidl', 'Talho']) await client.addItem({ tipo: 'Sal', local })
-    await press(client, '/lojas', 'Subir: Talho')
-    await press(client, '/lojas', 'Subir: Talho')
+    await pressButton(client, '/lojas', 'Subir: Talho')
+    await pressButton(client, '/lojas', 'Subir: Talho')
     const text = visibleText((await client.get('/carrinho/historico/3')).text)
-    const places = ['Talho', 'Aldi', 'Lidl'].map(shop => text.lastIndexOf(shop))
-    assert.ok(places.every(place => place > 0))
+    const positions = ['Talho', 'Aldi', 'Lidl'].map(shop => text.lastIndexOf(shop))
+    assert.ok(positions.every(position => position > 0))
     assert.deepEqual(
-      places,
-      places.toSorted((a, b) => a - b),
+      positions,
+      positions.toSorted((a, b) => a - b),
       text
     )
   })
@@ -88,29 +88,29 @@ forEachEngine('the page of shops', engine => {
     const link = findTags((await client.get('/lojas')).text, 'a').find(tag => tag.class === 'name')
     assert.equal(new URL(link?.href ?? '', 'http://x').searchParams.get('loja'), local)
     assert.ok((await client.get(page)).text.includes('&lt;b&gt;filhos'))
-    const { location } = await press(client, page, "Subir: D'ouro & prata")
+    const { location } = await pressButton(client, page, "Subir: D'ouro & prata")
     assert.equal(new URL(location, 'http://x').searchParams.get('loja'), local)
-    assert.deepEqual(await namesIn(client, local), ['Água', "D'ouro & prata", 'Bolo <i>'])
-    await press(client, page, 'Esquecer o lugar de Água')
-    assert.deepEqual(await namesIn(client, local), ["D'ouro & prata", 'Água', 'Bolo <i>'])
-    const { fields } = formWith((await client.get(page)).text, 'Subir: Água')
+    assert.deepEqual(await getItemOrder(client, local), ['Água', "D'ouro & prata", 'Bolo <i>'])
+    await pressButton(client, page, 'Esquecer o lugar de Água')
+    assert.deepEqual(await getItemOrder(client, local), ["D'ouro & prata", 'Água', 'Bolo <i>'])
+    const { fields } = findFormByButton((await client.get(page)).text, 'Subir: Água')
     assert.equal(
       (await client.postRaw('/lojas/esquecer', { csrf_token: fields.csrf_token ?? '', shop: local })).status,
       303
     )
-    assert.deepEqual(await namesIn(client, local), ['Água', 'Bolo <i>', "D'ouro & prata"])
+    assert.deepEqual(await getItemOrder(client, local), ['Água', 'Bolo <i>', "D'ouro & prata"])
   })
 
   test('learns the order, or not, as is wanted', async t => {
     const client = await signedIn(t, site.server)
-    const learns = async () => ((await client.getJson('/lojas')).json() as { learns: boolean }).learns
-    assert.equal(await learns(), true)
-    for (const wanted of [false, true]) {
+    const isLearning = async () => ((await client.getJson('/lojas')).json() as { learns: boolean }).learns
+    assert.equal(await isLearning(), true)
+    for (const enabled of [false, true]) {
       await client.get('/lojas')
       const button = findTags(client.page, 'button').find(({ name }) => name === 'learns')
-      assert.equal(button?.value, wanted ? '1' : '0')
+      assert.equal(button?.value, enabled ? '1' : '0')
       await client.post('/lojas/aprender', { learns: button?.value ?? '' })
-      assert.equal(await learns(), wanted)
+      assert.equal(await isLearning(), enabled)
     }
   })
 
@@ -120,8 +120,8 @@ forEachEngine('the page of shops', engine => {
     await client.get('/lojas')
     const moved = await client.postJson('/lojas/mover', { shop: 'lidl', name: 'B', before: 'a' })
     assert.deepEqual(moved.json(), { order: ['b'] })
-    assert.deepEqual(await namesIn(client, 'Lidl'), ['b', 'a'])
-    assert.deepEqual(await namesIn(client, 'Aldi'), ['a', 'b'])
+    assert.deepEqual(await getItemOrder(client, 'Lidl'), ['b', 'a'])
+    assert.deepEqual(await getItemOrder(client, 'Aldi'), ['a', 'b'])
     assert.deepEqual((await client.postJson('/lojas/mover', { shop: '', name: 'Lidl', end: '1' })).json(), {
       order: ['Aldi', 'Lidl']
     })
@@ -129,7 +129,7 @@ forEachEngine('the page of shops', engine => {
 
   test('is how the list is shown, which learns from what is ticked off and cleared; one shop can be seen alone', async t => {
     const client = await signedIn(t, site.server)
-    const shown = async (path = '/carrinho/') => {
+    const getSections = async (path = '/carrinho/') => {
       const { text } = await client.get(path)
       return text
         .split('<section data-shop="')
@@ -139,7 +139,7 @@ forEachEngine('the page of shops', engine => {
           ...findTags(part.split('</section')[0] ?? '', 'input').map(tag => tag['aria-label']?.split(',')[0])
         ])
     }
-    const write = async () => {
+    const addItems = async () => {
       for (const [tipo, local] of [
         ['Sal', 'Lidl'],
         ['Leite', 'Lidl, Aldi'],
@@ -148,45 +148,45 @@ forEachEngine('the page of shops', engine => {
         await client.addItem({ tipo, local })
       }
     }
-    await write()
-    assert.deepEqual(await shown(), [
+    await addItems()
+    assert.deepEqual(await getSections(), [
       ['Aldi', 'Leite'],
       ['Lidl', 'Pão', 'Leite', 'Sal']
     ])
-    assert.deepEqual(await shown('/carrinho/?loja=aldi'), [['Aldi', 'Leite']])
+    assert.deepEqual(await getSections('/carrinho/?loja=aldi'), [['Aldi', 'Leite']])
     // What may be bought anywhere is below, also once it is ticked.
     await client.get('/carrinho/')
     await client.addItem({ tipo: 'Velas', local: '' })
     const [candles] = await client.items()
     const anywhere = ['', 'Velas']
-    assert.deepEqual(await shown('/carrinho/?loja=aldi'), [['Aldi', 'Leite'], anywhere])
-    assert.deepEqual(await shown('/carrinho/?loja='), [anywhere])
+    assert.deepEqual(await getSections('/carrinho/?loja=aldi'), [['Aldi', 'Leite'], anywhere])
+    assert.deepEqual(await getSections('/carrinho/?loja='), [anywhere])
     await client.postJson('/carrinho/marcar', { done: [candles?.id], open: [] })
     assert.match((await client.get('/carrinho/?loja=aldi')).text, /aria-labelledby="basket"[\s\S]*Velas/)
     await client.postJson('/apagar_artigo', { id: candles?.id })
-    await press(client, '/lojas', 'Subir: Lidl')
+    await pressButton(client, '/lojas', 'Subir: Lidl')
 
-    const idOf = new Map((await client.items()).map(({ id, tipo }) => [tipo, id]))
+    const idsByName = new Map((await client.items()).map(({ id, tipo }) => [tipo, id]))
     const done: [string, string][] = []
     for (const name of ['Leite', 'Sal', 'Pão']) {
       await client.get('/carrinho/')
-      done.push(['done', String(idOf.get(name))])
+      done.push(['done', String(idsByName.get(name))])
       const fields = ['csrf_token', 'operation', 'seen', 'was'].map(
         field => [field, client.hidden(field) ?? ''] as [string, string]
       )
       assert.equal((await client.postRaw('/carrinho/marcar', [...fields, ...done])).status, 303)
     }
-    assert.deepEqual(await shown(), [])
+    assert.deepEqual(await getSections(), [])
     await client.get('/carrinho/')
     const fields = ['csrf_token', 'operation', 'seen', 'was'].map(
       field => [field, client.hidden(field) ?? ''] as [string, string]
     )
     assert.equal((await client.postRaw('/carrinho/limpar', [...fields, ...done])).status, 303)
     assert.deepEqual(await client.items(), [])
-    await eventually(async () => assert.deepEqual(await namesIn(client, 'Lidl'), ['Leite', 'Sal', 'Pão']))
+    await eventually(async () => assert.deepEqual(await getItemOrder(client, 'Lidl'), ['Leite', 'Sal', 'Pão']))
 
-    await write()
-    assert.deepEqual(await shown(), [
+    await addItems()
+    assert.deepEqual(await getSections(), [
       ['Lidl', 'Leite', 'Sal', 'Pão'],
       ['Aldi', 'Leite']
     ])
@@ -201,7 +201,7 @@ forEachEngine('the page of shops', engine => {
     assert.equal((await rui.postJson('/lojas/mover', move)).status, 404)
     assert.equal((await rui.get('/lojas?loja=Cl%C3%ADnica')).status, 404)
     assert.deepEqual((await rui.postJson('/lojas/esquecer', { shop: 'Clínica' })).json(), { forgotten: false })
-    assert.deepEqual(await namesIn(ana, 'Clínica'), ['a', 'b'])
+    assert.deepEqual(await getItemOrder(ana, 'Clínica'), ['a', 'b'])
   })
 
   test('refuses what no page sends, and changes nothing', async t => {
@@ -209,7 +209,7 @@ forEachEngine('the page of shops', engine => {
     for (const tipo of ['a', 'b']) await client.addItem({ tipo, local: 'Lidl' })
     await client.get('/lojas')
     const long = 'x'.repeat(141)
-    const wrong: unknown[] = [
+    const invalidBodies: unknown[] = [
       {},
       { shop: 'Lidl' },
       { shop: 'Lidl', name: 'b' },
@@ -222,7 +222,7 @@ forEachEngine('the page of shops', engine => {
       { shop: 'Lidl', name: { b: 1 }, end: '1' },
       { shop: '\u200b', name: 'b', end: '1' }
     ]
-    for (const body of wrong)
+    for (const body of invalidBodies)
       assert.equal((await client.postJson('/lojas/mover', body)).status, 400, JSON.stringify(body))
     for (const learns of ['', '2', 'true', 1])
       assert.equal((await client.postJson('/lojas/aprender', { learns })).status, 400)
@@ -241,7 +241,7 @@ forEachEngine('the page of shops', engine => {
       ).status,
       403
     )
-    assert.deepEqual(await namesIn(client, 'Lidl'), ['a', 'b'])
+    assert.deepEqual(await getItemOrder(client, 'Lidl'), ['a', 'b'])
     await client.logout()
     assert.equal((await client.getJson('/lojas')).status, 401)
   })

@@ -4,8 +4,8 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { describe, test } from 'node:test'
-import type { Reply } from '../helper/requests.ts'
-import { createLink, type Person, siteWithPeople } from '../helper/users.ts'
+import type { TestResponse } from '../helper/requests.ts'
+import { createShareLink, sharedSiteWithUsers, type TestUser } from '../helper/users.ts'
 
 /** For each request, a line for each row that it wrote to `changes`: kind, key, digest and detail. */
 type StoredRows = Record<string, string[]>
@@ -29,11 +29,11 @@ const toSeenFields = (fields: Record<string, string>) =>
 
 /** Starts a site of its own, so that ids are the same in every run, and records what each request stores. */
 function createRecorder() {
-  const { site, person } = siteWithPeople('sqlite')
+  const { site, createTestUser } = sharedSiteWithUsers('sqlite')
   const stored: StoredRows = {}
   const known = new Set<string>()
 
-  const record = async (name: string, request: Promise<Reply>, randomColumn?: 'change_key' | 'digest') => {
+  const record = async (name: string, request: Promise<TestResponse>, randomColumn?: 'change_key' | 'digest') => {
     const response = await request
     assert.ok(
       response.status < 400 || response.status === 409,
@@ -48,7 +48,7 @@ function createRecorder() {
       .map(row => [row.kind, row.change_key, row.digest, maskDetail(row.detail)].join(' '))
     return response
   }
-  return { person, stored, record }
+  return { person: createTestUser, stored, record }
 }
 
 describe('the changes that the API stores', () => {
@@ -60,9 +60,15 @@ describe('the changes that the API stores', () => {
       'idempotency-key': name.replaceAll(' ', '-'),
       'if-match': ifMatch
     })
-    const send = async (name: string, route: string, body?: object, ifMatch?: string, { program }: Person = owner) => {
+    const send = async (
+      name: string,
+      route: string,
+      body?: object,
+      ifMatch?: string,
+      { apiClient }: TestUser = owner
+    ) => {
       const [method = '', path = ''] = route.split(' ')
-      const response = await record(name, program.call(method, path, { body, headers: headers(name, ifMatch) }))
+      const response = await record(name, apiClient.call(method, path, { body, headers: headers(name, ifMatch) }))
       return response.json() as { id: string; version: number }
     }
     const milk = { id: 'milk', name: 'Leite', quantity: 1.5, unit: 'l', shop: 'Lidl', note: 'magro' }
@@ -88,8 +94,8 @@ describe('the changes that the API stores', () => {
 
     const pictures = `${list}/items/milk/pictures`
     const upload = { raw: PIXEL, headers: { ...headers('add picture'), 'content-type': 'image/png' } }
-    const picture = (await record('add picture', owner.program.post(pictures, undefined, upload))).json()
-    const removal = owner.program.delete(`${pictures}/${(picture as { id: string }).id}`, {
+    const picture = (await record('add picture', owner.apiClient.post(pictures, undefined, upload))).json()
+    const removal = owner.apiClient.delete(`${pictures}/${(picture as { id: string }).id}`, {
       headers: headers('remove picture')
     })
     await record('remove picture', removal, 'digest')
@@ -98,7 +104,7 @@ describe('the changes that the API stores', () => {
     await send('mark as template', `PATCH ${list}`, { isTemplate: true }, '*')
     await send('archive list', `PATCH ${list}`, { isPutAway: true }, '*')
     await send('unarchive list', `PATCH ${list}`, { isPutAway: false }, '*')
-    const joining = member.program.post(`/invitations/${await createLink(owner, to)}/accept`, undefined, {
+    const joining = member.apiClient.post(`/invitations/${await createShareLink(owner, to)}/accept`, undefined, {
       headers: headers('join')
     })
     await record('join', joining, 'digest')
@@ -107,7 +113,7 @@ describe('the changes that the API stores', () => {
     await send('restore list', `POST ${list}/restore`)
     const raw = 'name,quantity,unit,shop,note,done\nArroz,2,kg,Lidl,agulha,yes\n'
     const file = { raw, headers: { ...headers('import'), 'content-type': 'text/csv' } }
-    await record('import', owner.program.post('/import?name=Despensa', undefined, file))
+    await record('import', owner.apiClient.post('/import?name=Despensa', undefined, file))
 
     assert.deepEqual(stored, readExpected('api'))
   })
@@ -160,7 +166,7 @@ describe('the changes that forms store', () => {
     await submit('delete list', `${list}/apagar-lista`)
     await submit('restore list', `${list}/recuperar`)
 
-    const invitation = `/convite/${await createLink(owner, to)}`
+    const invitation = `/convite/${await createShareLink(owner, to)}`
     await member.client.get(invitation)
     await record('join', member.client.post(invitation, { operation: 'join' }), 'digest')
     await submit('set role', `${list}/partilhar/papel`, { id: String(member.id), role: 'reader' })

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import nunjucks from 'nunjucks'
-import { listTemplates, SPELLING, VIEWS } from '../../src/http/response/views.ts'
+import { listTemplates, NUNJUCKS_OPTIONS, VIEWS_FOLDER } from '../../src/http/response/views.ts'
 
 test('a template has every variable of a loop that nunjucks gives it', () => {
   const template =
@@ -11,7 +11,7 @@ test('a template has every variable of a loop that nunjucks gives it', () => {
 })
 
 test('each template compiles: a server does that when the first page is made of it', () => {
-  const env = new nunjucks.Environment(new nunjucks.FileSystemLoader(VIEWS), SPELLING)
+  const env = new nunjucks.Environment(new nunjucks.FileSystemLoader(VIEWS_FOLDER), NUNJUCKS_OPTIONS)
   const files = listTemplates()
   assert.ok(files.length > 20)
   for (const file of files) env.getTemplate(file, true)

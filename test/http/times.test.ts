@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { languages } from '../../src/i18n/index.ts'
-import { ownProcess, signedIn, startServer } from '../helper.ts'
+import { SUPPORTED_LANGUAGES } from '../../src/i18n/index.ts'
+import { needsOwnProcess, signedIn, startServer } from '../helper.ts'
 
 describe('times', () => {
   test('have their zone beside them without scripts, on every page and in every language', {
-    ...ownProcess
+    ...needsOwnProcess
   }, async t => {
     const server = await startServer(t, { TZ: 'Asia/Kolkata' })
     const client = await signedIn(t, server)
@@ -14,13 +14,13 @@ describe('times', () => {
     await client.post('/conta/tokens', { name: 'x', scope: 'read', days: '30', password: client.account.password })
     const counts = { '/conta': 2, '/conta/tokens': 2, '/carrinho/historico': 2, '/carrinho/historico/1': 1 }
     for (const [path, count] of Object.entries({ ...counts, '/cluster': 1, '/carrinho/imprimir': 1 })) {
-      for (const lang of languages) {
+      for (const lang of SUPPORTED_LANGUAGES) {
         const { text } = await client.get(path, { 'accept-language': lang })
         const times = [...text.matchAll(/<time datetime="([^"]+)"[^>]*>([^<]+)<\/time>/g)]
         assert.equal(times.length, count, `${lang} ${path}`)
-        for (const [, at = '', shown = ''] of times) {
-          assert.match(shown, /GMT\+5:30/)
-          assert.ok(Math.abs(Date.parse(at) - Date.now()) < 31 * 86_400_000)
+        for (const [, datetime = '', label = ''] of times) {
+          assert.match(label, /GMT\+5:30/)
+          assert.ok(Math.abs(Date.parse(datetime) - Date.now()) < 31 * 86_400_000)
         }
       }
     }

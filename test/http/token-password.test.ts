@@ -9,13 +9,13 @@ describe('the form that makes a token', () => {
     const ana = new Client(t, site.server)
     const { password } = await ana.signup({ ...newAccount(), password: ' uma frase com espaços ' })
     await ana.get('/conta/tokens')
-    const make = (password: string) =>
+    const createToken = (password: string) =>
       ana.post(
         '/conta/tokens',
         { name: 'Frigorífico', scope: 'read', days: '30', password },
         { accept: 'application/json' }
       )
-    assert.equal((await make(password)).status, 200)
-    assert.match((await make('a'.repeat(257))).text, /"password":"[^"]*256/)
+    assert.equal((await createToken(password)).status, 200)
+    assert.match((await createToken('a'.repeat(257))).text, /"password":"[^"]*256/)
   })
 })

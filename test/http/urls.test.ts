@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { Client, findTags, forEachEngine, request, sharedSite, signedIn, tokenFor } from '../helper.ts'
+import { Client, createApiToken, findTags, forEachEngine, request, sharedSite, signedIn } from '../helper.ts'
 
 forEachEngine(
   'an address',
@@ -20,37 +20,40 @@ forEachEngine(
         '/health',
         '/whoami'
       ]) {
-        for (const address of [path, `${path}/`]) assert.equal((await client.get(address)).status, 200, address)
+        for (const url of [path, `${path}/`]) assert.equal((await client.get(url)).status, 200, url)
       }
       assert.match((await client.get('/carrinho')).text, /Pão/)
-      const visitor = new Client(t, site.server)
-      assert.equal((await visitor.get('/login/')).status, 200)
+      const anonymous = new Client(t, site.server)
+      assert.equal((await anonymous.get('/login/')).status, 200)
     })
 
     test('of the API is, too, and says what may be done there', async t => {
       const { account } = await signedIn(t, site.server)
-      const headers = { authorization: `Bearer ${await tokenFor(site, account.email, 'write')}` }
-      const ask = (path: string, method = 'GET') => request(`${site.server.url}/api/v1${path}`, { method, headers })
+      const headers = { authorization: `Bearer ${await createApiToken(site, account.email, 'write')}` }
+      const send = (path: string, method = 'GET') => request(`${site.server.url}/api/v1${path}`, { method, headers })
       for (const path of ['/lists', '/lists/first', '/lists/first/items', '/account']) {
-        const reply = await ask(`${path}/`)
-        assert.equal(reply.status, 200, path)
-        assert.deepEqual(reply.json(), (await ask(path)).json())
+        const response = await send(`${path}/`)
+        assert.equal(response.status, 200, path)
+        assert.deepEqual(response.json(), (await send(path)).json())
       }
-      const refused = await ask('/lists/', 'PUT')
-      assert.equal(refused.status, 405)
-      assert.match(String(refused.headers.allow), /GET.*POST/)
+      const rejected = await send('/lists/', 'PUT')
+      assert.equal(rejected.status, 405)
+      assert.match(String(rejected.headers.allow), /GET.*POST/)
     })
 
     test('that password managers know leads to where the password is changed', async t => {
-      const known = '/.well-known/change-password'
+      const wellKnownPath = '/.well-known/change-password'
       const client = await signedIn(t, site.server)
-      const { status, headers } = await client.get(known)
+      const { status, headers } = await client.get(wellKnownPath)
       assert.equal(status, 302)
       const [page = '', id = ''] = String(headers.location).split('#')
-      const section = findTags((await client.get(page)).text, 'details').find(it => it.id === id)
+      const section = findTags((await client.get(page)).text, 'details').find(details => details.id === id)
       assert.equal(section?.open, '', 'its section is open')
-      const visitor = new Client(t, site.server)
-      assert.equal((await visitor.get(known)).headers.location, `/login?next=${encodeURIComponent(known)}`)
+      const anonymous = new Client(t, site.server)
+      assert.equal(
+        (await anonymous.get(wellKnownPath)).headers.location,
+        `/login?next=${encodeURIComponent(wellKnownPath)}`
+      )
     })
   },
   ['sqlite']

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { type Language, languages, translator } from '../../src/i18n/index.ts'
+import { getTranslatorForLanguage, type Language, SUPPORTED_LANGUAGES } from '../../src/i18n/index.ts'
 import { Client, findInput, newAccount, sharedSite, visibleText } from '../helper.ts'
 
 describe('a browser that keeps no cookies', () => {
@@ -14,8 +14,8 @@ describe('a browser that keeps no cookies', () => {
   ] as const) {
     test(`is told that they are needed, by ${path} in each language, and keeps what was typed`, async t => {
       const client = new Client(t, site.server)
-      for (const lang of languages as Language[]) {
-        const say = translator(lang)
+      for (const lang of SUPPORTED_LANGUAGES as Language[]) {
+        const translate = getTranslatorForLanguage(lang)
         const headers = { 'accept-language': lang }
         await client.get(path === '/idioma' ? '/' : path, headers)
         // However often it is tried.
@@ -23,7 +23,7 @@ describe('a browser that keeps no cookies', () => {
           client.cookies.clear()
           const { status, text } = await client.post(path, form, headers)
           assert.equal(status, 403)
-          assert.ok(visibleText(text).includes(say('csrf.cookies.text')))
+          assert.ok(visibleText(text).includes(translate('csrf.cookies.text')))
           if ('email' in form) assert.equal(findInput(text, 'email')?.value, form.email)
         }
       }
@@ -40,12 +40,12 @@ describe('a browser that keeps no cookies', () => {
 
   test('is not meant where a form is merely old', async t => {
     const client = new Client(t, site.server)
-    const say = translator('pt')
+    const translate = getTranslatorForLanguage('pt')
     await client.get('/login')
     const { status, text } = await client.post('/login', { email: account.email, password: 'x', csrf_token: 'old' })
     assert.equal(status, 403)
-    assert.ok(visibleText(text).includes(say('csrf.expired.text')))
-    assert.ok(!visibleText(text).includes(say('csrf.cookies.text')))
+    assert.ok(visibleText(text).includes(translate('csrf.expired.text')))
+    assert.ok(!visibleText(text).includes(translate('csrf.cookies.text')))
     assert.equal(findInput(text, 'email')?.value, account.email)
   })
 })

@@ -1,17 +1,17 @@
 import assert from 'node:assert/strict'
 import { describe, type TestContext, test } from 'node:test'
-import { readForms } from '../../lab/workload/forms.ts'
+import { parseForms } from '../../lab/workload/forms.ts'
 import { readConfig } from '../../src/config/config.ts'
-import { translator } from '../../src/i18n/index.ts'
-import { startHere } from '../helper/in-process.ts'
-import { invite } from '../helper/invitations.ts'
-import { assertProblem, Client, Program, sharedSite, signedIn, tokenFor, visibleText } from '../helper.ts'
+import { getTranslatorForLanguage } from '../../src/i18n/index.ts'
+import { startInProcessServer } from '../helper/in-process.ts'
+import { createInvitationLink } from '../helper/invitations.ts'
+import { ApiClient, assertProblem, Client, createApiToken, sharedSite, signedIn, visibleText } from '../helper.ts'
 
 const LIMIT = 4
-const say = translator('pt')
+const translate = getTranslatorForLanguage('pt')
 
 describe('the write limit', () => {
-  const site = sharedSite('sqlite', { WRITE_LIMIT: String(LIMIT) }, startHere)
+  const site = sharedSite('sqlite', { WRITE_LIMIT: String(LIMIT) }, startInProcessServer)
 
   const signInOnFakeClock = (t: TestContext) => {
     t.mock.timers.enable({ apis: ['Date'], now: Date.now() })
@@ -22,9 +22,9 @@ describe('the write limit', () => {
   }
   /** Submits the form of the 429 page. */
   const resend = (client: Client, action: string) => {
-    const form = readForms(client.page).find(one => one.action === action)
+    const form = parseForms(client.page).find(candidate => candidate.action === action)
     assert.ok(form, 'the page has the form')
-    return client.postRaw(action, form.press().form as Record<string, string>)
+    return client.postRaw(action, form.buildSubmission().form as Record<string, string>)
   }
 
   test('rejects the writes of one account for the rest of the minute, in all of its sessions', async t => {
@@ -50,7 +50,7 @@ describe('the write limit', () => {
     const form = { entry: '2 kg maçãs\npão', loja: 'Lidl', operation: 'key', boxes: '1', was: '', done }
     const rejected = await ana.post('/carrinho/', form)
     assert.equal(rejected.status, 429)
-    assert.ok(visibleText(rejected.text).includes(say('tooManyWrites.text')))
+    assert.ok(visibleText(rejected.text).includes(translate('tooManyWrites.text')))
     t.mock.timers.tick(60_000)
     assert.equal((await resend(ana, '/carrinho/')).status, 303)
     const items = (await ana.items()) as unknown as { id: number; tipo: string; local: string; done: boolean }[]
@@ -78,7 +78,7 @@ describe('the write limit', () => {
 
   test('is shared by the pages and all API tokens of an account', async t => {
     const ana = await signInOnFakeClock(t)
-    const createClient = async () => new Program(site.server, await tokenFor(site, ana.account.email, 'write'))
+    const createClient = async () => new ApiClient(site.server, await createApiToken(site, ana.account.email, 'write'))
     const [first, second] = [await createClient(), await createClient()]
     for (const client of [first, second, first, second]) {
       assert.equal((await client.post('/lists', { name: 'Festa' })).status, 201)
@@ -97,7 +97,7 @@ describe('the write limit', () => {
       return (await guest.post(link, { entry, operation: guest.hidden('operation') ?? '' })).status
     }
     const terms = { guest: '1', role: 'writer' }
-    const [first, second] = [await invite(ana, terms), await invite(ana, terms)]
+    const [first, second] = [await createInvitationLink(ana, terms), await createInvitationLink(ana, terms)]
     for (let n = 0; n < LIMIT; n++) assert.equal(await add(new Client(t, site.server), first, 'sal'), 303)
     const guest = new Client(t, site.server)
     assert.equal(await add(guest, second, 'arroz'), 429)

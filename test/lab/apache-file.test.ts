@@ -6,40 +6,42 @@ import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import { LAB_DIR } from '../../lab/runner/lab.ts'
-import { apacheArguments, apacheFile } from '../helper/apache.ts'
-import { startProxy } from '../helper/proxy-process.ts'
-import { defer, freePort, request, skipWithoutProxy, tempFolder } from '../helper.ts'
+import { apacheArguments, buildApacheConfig } from '../helper/apache.ts'
+import { startProxyProcess } from '../helper/proxy-process.ts'
+import { createTempFolder, defer, freePort, request, skipWithoutProxy } from '../helper.ts'
 
 test('balancer.conf: every method of the API reaches a web server, and nothing that only a balancer may say', {
   skip: skipWithoutProxy('apache') ?? false
 }, async t => {
-  const mirror = http.createServer(({ method, headers }, response) => response.end(JSON.stringify({ method, headers })))
-  mirror.listen(0, '127.0.0.1')
-  await once(mirror, 'listening')
-  defer(t, () => mirror.close())
-  const folder = await tempFolder(t)
+  const echoServer = http.createServer(({ method, headers }, response) =>
+    response.end(JSON.stringify({ method, headers }))
+  )
+  echoServer.listen(0, '127.0.0.1')
+  await once(echoServer, 'listening')
+  defer(t, () => echoServer.close())
+  const folder = await createTempFolder(t)
   // Apache serves as another user.
   await chmod(folder, 0o755)
   const port = await freePort()
   const site = (await readFile(join(LAB_DIR, 'config/apache/balancer.conf'), 'utf8'))
     .replace('*:80', `*:${port}`)
-    .replace(/\$\{LAB_NET\}\.\d+:\d+/g, `127.0.0.1:${(mirror.address() as AddressInfo).port}`)
+    .replace(/\$\{LAB_NET\}\.\d+:\d+/g, `127.0.0.1:${(echoServer.address() as AddressInfo).port}`)
     .replace('${STICKY}', 'stickysession=carrinho_session')
     .replace('${HOSTNAME}', 'apache')
   const modules = ['rewrite', 'headers', 'unique_id', 'proxy_http', 'proxy_balancer', 'lbmethod_byrequests']
   const file = join(folder, 'config')
-  await writeFile(file, await apacheFile({ folder, ports: [port], modules, site }))
-  await startProxy(t, [process.env.CARRINHO_TEST_APACHE as string, ...apacheArguments(file)], [port])
+  await writeFile(file, await buildApacheConfig({ folder, ports: [port], modules, site }))
+  await startProxyProcess(t, [process.env.CARRINHO_TEST_APACHE as string, ...apacheArguments(file)], [port])
   for (const method of ['GET', 'POST', 'PUT', 'PATCH', 'DELETE']) {
-    const reply = await request(`http://127.0.0.1:${port}/`, {
+    const response = await request(`http://127.0.0.1:${port}/`, {
       method,
       headers: { 'x-forwarded-for': '203.0.113.7', 'x-carrinho-interim': '102', 'content-length': '0' }
     })
-    assert.equal(reply.status, 200, method)
-    const seen = reply.json() as { method: string; headers: Record<string, string> }
-    assert.equal(seen.method, method)
-    assert.equal(seen.headers['x-forwarded-for'], '127.0.0.1')
-    assert.equal(seen.headers['x-carrinho-interim'], undefined)
+    assert.equal(response.status, 200, method)
+    const forwarded = response.json() as { method: string; headers: Record<string, string> }
+    assert.equal(forwarded.method, method)
+    assert.equal(forwarded.headers['x-forwarded-for'], '127.0.0.1')
+    assert.equal(forwarded.headers['x-carrinho-interim'], undefined)
   }
   assert.equal((await request(`http://127.0.0.1:${port}/`, { method: 'PROPFIND' })).status, 403)
 })

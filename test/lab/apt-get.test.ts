@@ -6,13 +6,15 @@ import { mkdir, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import { promisify } from 'node:util'
-import { root, skipUnlessInCi, tempFolder } from '../helper.ts'
+import { createTempFolder, REPO_ROOT, skipUnlessInCi } from '../helper.ts'
 
 const run = promisify(execFile)
-const missing = skipUnlessInCi(existsSync('/usr/bin/apt-get') ? undefined : 'this machine has no apt-get')
+const skipReason = skipUnlessInCi(existsSync('/usr/bin/apt-get') ? undefined : 'this machine has no apt-get')
 
-test('what the lab and the tests install waits for an apt-get that is running', { skip: missing ?? false }, async t => {
-  const folder = await tempFolder(t)
+test('what the lab and the tests install waits for an apt-get that is running', {
+  skip: skipReason ?? false
+}, async t => {
+  const folder = await createTempFolder(t)
   await mkdir(join(folder, 'lists/partial'), { recursive: true })
   await writeFile(join(folder, 'status'), '')
   // Lists and locks of this test's own, from no server.
@@ -24,23 +26,23 @@ test('what the lab and the tests install waits for an apt-get that is running', 
     'Dir::Etc::sourceparts=/dev/null',
     'APT::Sandbox::User='
   ].flatMap(option => ['-o', option])
-  const held = join(folder, 'held')
-  await writeFile(held, '')
-  const other = spawn('apt-get', [
+  const holdFile = join(folder, 'held')
+  await writeFile(holdFile, '')
+  const lockHolder = spawn('apt-get', [
     ...options,
     '-o',
-    `APT::Update::Pre-Invoke::=echo it has the lock; while [ -e ${held} ]; do sleep 0.1; done`,
+    `APT::Update::Pre-Invoke::=echo it has the lock; while [ -e ${holdFile} ]; do sleep 0.1; done`,
     'update'
   ])
-  const ended = once(other, 'exit')
-  await once(other.stdout, 'data')
+  const lockHolderExit = once(lockHolder, 'exit')
+  await once(lockHolder.stdout, 'data')
 
-  const waiting = spawn(join(root, 'scripts/apt-get.sh'), [...options, 'update'])
-  const [said] = await once(waiting.stderr, 'data')
-  assert.equal(String(said), 'waiting for another apt-get to end\n')
-  await rm(held)
+  const waiting = spawn(join(REPO_ROOT, 'scripts/apt-get.sh'), [...options, 'update'])
+  const [stderr] = await once(waiting.stderr, 'data')
+  assert.equal(String(stderr), 'waiting for another apt-get to end\n')
+  await rm(holdFile)
   assert.deepEqual(await once(waiting, 'exit'), [0, null])
-  assert.deepEqual(await ended, [0, null])
+  assert.deepEqual(await lockHolderExit, [0, null])
 
-  await assert.rejects(run(join(root, 'scripts/apt-get.sh'), [...options, 'no-such-thing']), /Invalid operation/)
+  await assert.rejects(run(join(REPO_ROOT, 'scripts/apt-get.sh'), [...options, 'no-such-thing']), /Invalid operation/)
 })

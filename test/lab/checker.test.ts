@@ -3,30 +3,40 @@ import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { test } from 'node:test'
-import { mayFail } from '../../lab/checker/failures.ts'
-import { findLongestGap, findLongestPause, findUnrest, namesDatabaseNode } from '../../lab/checker/gaps.ts'
-import { checkShares } from '../../lab/checker/shares.ts'
+import { areFailuresAllowed } from '../../lab/checker/failures.ts'
+import { findGapsOutsideFaults, findLongestGap, findLongestPause, hasDatabaseNode } from '../../lab/checker/gaps.ts'
+import { checkRequestShares } from '../../lab/checker/shares.ts'
 import { fitSlope } from '../../lab/checker/slope.ts'
-import { countSessions, countSpreadLists, countUnanswered, median, quantile } from '../../lab/checker/statistics.ts'
-import { readAdverts } from '../../lab/checker/vrrp.ts'
-import { Browser, NoAnswer } from '../../lab/workload/browser.ts'
-import type { Line } from '../../lab/workload/history.ts'
-import { judge } from '../../lab/workload/recorder.ts'
+import {
+  countListsWithSpreadWrites,
+  countSessions,
+  countUnconfirmedWrites,
+  median,
+  quantile
+} from '../../lab/checker/statistics.ts'
+import { parseVrrpAdverts } from '../../lab/checker/vrrp.ts'
+import { NoResponseError, SimulatedBrowser } from '../../lab/workload/browser.ts'
+import type { RequestRecord } from '../../lab/workload/history.ts'
+import { classifyOutcome } from '../../lab/workload/recorder.ts'
 
-const probe = (at: number, outcome: Line['outcome'] = 'ok', ms = 5): Line => ({
+const probe = (at: number, outcome: RequestRecord['outcome'] = 'ok', ms = 5): RequestRecord => ({
   at,
   ms,
   who: 'probe',
   what: 'probe',
   outcome
 })
-const act = (at: number, what: Line['what'], more: Partial<Line> = {}): Line => ({
+const customerRequest = (
+  at: number,
+  what: RequestRecord['what'],
+  overrides: Partial<RequestRecord> = {}
+): RequestRecord => ({
   at,
   ms: 5,
   who: 'c01',
   what,
   outcome: 'ok',
-  ...more
+  ...overrides
 })
 
 test('the longest gap lies between two good answers and ignores failures', () => {
@@ -53,75 +63,84 @@ test('no answer at all is no measurement', () => {
 
 test('a customer’s pause counts from the first attempt to the last answer', () => {
   const history = [
-    act(0, 'add', { attempt: 1, outcome: 'unknown' }),
-    act(600, 'add', { attempt: 2, outcome: 'unknown' }),
-    act(1500, 'add', { attempt: 3 }),
-    act(1700, 'read', { attempt: 1 })
+    customerRequest(0, 'add', { attempt: 1, outcome: 'unknown' }),
+    customerRequest(600, 'add', { attempt: 2, outcome: 'unknown' }),
+    customerRequest(1500, 'add', { attempt: 3 }),
+    customerRequest(1700, 'read', { attempt: 1 })
   ]
   assert.deepEqual(findLongestPause(history, 0, 2000), { fromMs: 0, ms: 1505, who: 'c01', what: 'add' })
 })
 
 test('a page that asks for a login again is counted', () => {
   const history = [
-    act(0, 'signup', { server: 'web01' }),
-    act(10, 'read', { server: 'web02' }),
-    act(20, 'read', { outcome: 'fail', loggedOut: true }),
-    act(30, 'login', { server: 'web01' })
+    customerRequest(0, 'signup', { server: 'web01' }),
+    customerRequest(10, 'read', { server: 'web02' }),
+    customerRequest(20, 'read', { outcome: 'fail', loggedOut: true }),
+    customerRequest(30, 'login', { server: 'web01' })
   ]
   assert.deepEqual(countSessions(history), { logins: 2, repeatedLogins: 1, movedBetweenServers: 1 })
 })
 
 test('a login is repeated only for who was signed in', () => {
   const history = [
-    act(0, 'signup', { outcome: 'fail', status: 500 }),
-    act(10, 'read', { outcome: 'fail', loggedOut: true }),
-    act(20, 'login'),
-    act(30, 'read')
+    customerRequest(0, 'signup', { outcome: 'fail', status: 500 }),
+    customerRequest(10, 'read', { outcome: 'fail', loggedOut: true }),
+    customerRequest(20, 'login'),
+    customerRequest(30, 'read')
   ]
   assert.equal(countSessions(history).repeatedLogins, 0)
-  assert.equal(countSessions([...history, act(40, 'read', { outcome: 'fail', loggedOut: true })]).repeatedLogins, 1)
+  assert.equal(
+    countSessions([...history, customerRequest(40, 'read', { outcome: 'fail', loggedOut: true })]).repeatedLogins,
+    1
+  )
 })
 
 test('a list is spread when several customers wrote on it through several servers and nodes', () => {
-  const first = act(0, 'add', { who: 'c01', server: 'web01', node: 'a' })
-  const second = act(10, 'remove', { who: 'c01/2', server: 'web02', node: 'b' })
-  assert.deepEqual(countSpreadLists([first, second]), { lists: 1, spread: 1 })
-  assert.deepEqual(countSpreadLists([first, { ...second, who: 'c01' }]), { lists: 1, spread: 0 })
-  assert.deepEqual(countSpreadLists([first, { ...second, server: 'web01' }]), { lists: 1, spread: 0 })
-  assert.deepEqual(countSpreadLists([first, { ...second, node: 'a' }]), { lists: 1, spread: 0 })
-  assert.deepEqual(countSpreadLists([first, { ...second, node: 'a' }], 1), { lists: 1, spread: 1 })
-  assert.deepEqual(countSpreadLists([first, { ...second, outcome: 'fail' }]), { lists: 1, spread: 0 })
+  const first = customerRequest(0, 'add', { who: 'c01', server: 'web01', node: 'a' })
+  const second = customerRequest(10, 'remove', { who: 'c01/2', server: 'web02', node: 'b' })
+  assert.deepEqual(countListsWithSpreadWrites([first, second]), { lists: 1, spread: 1 })
+  assert.deepEqual(countListsWithSpreadWrites([first, { ...second, who: 'c01' }]), { lists: 1, spread: 0 })
+  assert.deepEqual(countListsWithSpreadWrites([first, { ...second, server: 'web01' }]), { lists: 1, spread: 0 })
+  assert.deepEqual(countListsWithSpreadWrites([first, { ...second, node: 'a' }]), { lists: 1, spread: 0 })
+  assert.deepEqual(countListsWithSpreadWrites([first, { ...second, node: 'a' }], 1), { lists: 1, spread: 1 })
+  assert.deepEqual(countListsWithSpreadWrites([first, { ...second, outcome: 'fail' }]), { lists: 1, spread: 0 })
 })
 
 test('a write without an answer is counted once, however often it was sent again', () => {
-  const add = (at: number, outcome: Line['outcome']) => act(at, 'add', { outcome, item: 'x', operation: 'k' })
-  assert.equal(countUnanswered([add(0, 'unknown'), add(10, 'unknown'), add(20, 'ok')]), 1)
-  assert.equal(countUnanswered([add(0, 'fail'), add(20, 'ok')]), 0)
+  const add = (at: number, outcome: RequestRecord['outcome']) =>
+    customerRequest(at, 'add', { outcome, item: 'x', operation: 'k' })
+  assert.equal(countUnconfirmedWrites([add(0, 'unknown'), add(10, 'unknown'), add(20, 'ok')]), 1)
+  assert.equal(countUnconfirmedWrites([add(0, 'fail'), add(20, 'ok')]), 0)
 })
 
 test('a request may fail where its trial allows it, and only as it allows it', () => {
   const failure = (at: number, ms: number, status = 503, server = 'web01') => ({ at, ms, status, server })
   const failures = (count: number) => Array.from({ length: count }, () => failure(0, 1))
-  assert.equal(mayFail(0, [], [[]], 20), true)
-  assert.equal(mayFail(0, failures(1), [failures(1)], 20), false)
-  assert.equal(mayFail('in flight', failures(20), [failures(20)], 20), true)
-  assert.equal(mayFail('in flight', failures(21), [failures(21)], 20), false)
-  assert.equal(mayFail('in flight', failures(21), [failures(21), []], 20), false, 'each repetition by itself')
-  const retrying = (...bad: ReturnType<typeof failure>[]) => mayFail('a page that retries', bad, [bad], 20)
-  assert.equal(retrying(failure(0, 8_010)), true)
-  assert.equal(retrying(failure(0, 1_000)), false, 'it could have waited')
-  assert.equal(retrying(failure(0, 8_010), failure(8_500, 1_000)), true, 'the database was known to be away by then')
-  assert.equal(retrying(failure(0, 8_010), failure(8_500, 1_000, 503, 'web02')), false, 'the other server had one')
-  assert.equal(retrying(failure(0, 8_010), failure(60_000, 1_000)), false)
-  assert.equal(retrying(failure(0, 8_010, 500)), false)
+  assert.equal(areFailuresAllowed(0, [], [[]], 20), true)
+  assert.equal(areFailuresAllowed(0, failures(1), [failures(1)], 20), false)
+  assert.equal(areFailuresAllowed('in flight', failures(20), [failures(20)], 20), true)
+  assert.equal(areFailuresAllowed('in flight', failures(21), [failures(21)], 20), false)
+  assert.equal(
+    areFailuresAllowed('in flight', failures(21), [failures(21), []], 20),
+    false,
+    'each repetition by itself'
+  )
+  const areAllowed = (...failed: ReturnType<typeof failure>[]) =>
+    areFailuresAllowed('a page that retries', failed, [failed], 20)
+  assert.equal(areAllowed(failure(0, 8_010)), true)
+  assert.equal(areAllowed(failure(0, 1_000)), false, 'it could have waited')
+  assert.equal(areAllowed(failure(0, 8_010), failure(8_500, 1_000)), true, 'the database was known to be away by then')
+  assert.equal(areAllowed(failure(0, 8_010), failure(8_500, 1_000, 503, 'web02')), false, 'the other server had one')
+  assert.equal(areAllowed(failure(0, 8_010), failure(60_000, 1_000)), false)
+  assert.equal(areAllowed(failure(0, 8_010, 500)), false)
 })
 
 test('shares are judged against the weights', () => {
-  assert.equal(checkShares({ a: 120, b: 80, c: 40 }, { a: 3, b: 2, c: 1 }).holds, true)
-  assert.equal(checkShares({ a: 80, b: 80, c: 80 }, { a: 3, b: 2, c: 1 }).holds, false)
-  assert.equal(checkShares({ a: 120, b: 120 }, { a: 1, b: 1, c: 1 }).holds, false)
-  assert.equal(checkShares({ a: 100, stranger: 1 }, { a: 1 }).holds, false)
-  assert.equal(checkShares({}, { a: 1 }).holds, false)
+  assert.equal(checkRequestShares({ a: 120, b: 80, c: 40 }, { a: 3, b: 2, c: 1 }).holds, true)
+  assert.equal(checkRequestShares({ a: 80, b: 80, c: 80 }, { a: 3, b: 2, c: 1 }).holds, false)
+  assert.equal(checkRequestShares({ a: 120, b: 120 }, { a: 1, b: 1, c: 1 }).holds, false)
+  assert.equal(checkRequestShares({ a: 100, stranger: 1 }, { a: 1 }).holds, false)
+  assert.equal(checkRequestShares({}, { a: 1 }).holds, false)
 })
 
 test('the median of an even number of values lies between the middle two', () => {
@@ -135,19 +154,19 @@ test('adverts are read from tcpdump’s lines, of both versions', () => {
     '1700000000.700000 IP (tos 0xc0) 172.30.1.184 > 224.0.0.18: vrrp 172.30.1.184 > 224.0.0.18: VRRPv3, Advertisement, vrid 11, prio 0, intvl 20cs, length 12',
     '1700000001.000000 ARP, Request who-has 172.30.1.200 tell 172.30.1.200, length 28'
   ]
-  assert.deepEqual(readAdverts(lines), [
+  assert.deepEqual(parseVrrpAdverts(lines), [
     { at: 1700000000500, from: '172.30.1.183', version: 2, priority: 101, routerId: 11 },
     { at: 1700000000700, from: '172.30.1.184', version: 3, priority: 0, routerId: 11 }
   ])
 })
 
 test('a write without an answer is unknown once it was sent, and failed when it never was', () => {
-  assert.equal(judge(true, new NoAnswer('ECONNRESET', true)), 'unknown')
-  assert.equal(judge(true, new NoAnswer('ECONNREFUSED', false)), 'fail')
-  assert.equal(judge(false, new NoAnswer('ECONNRESET', true)), 'fail')
-  assert.equal(judge(true, { status: 503, headers: {}, body: '', bytes: Buffer.alloc(0) }), 'unknown')
-  assert.equal(judge(true, { status: 422, headers: {}, body: '', bytes: Buffer.alloc(0) }), 'fail')
-  assert.equal(judge(true, { status: 303, headers: {}, body: '', bytes: Buffer.alloc(0) }), 'ok')
+  assert.equal(classifyOutcome(true, new NoResponseError('ECONNRESET', true)), 'unknown')
+  assert.equal(classifyOutcome(true, new NoResponseError('ECONNREFUSED', false)), 'fail')
+  assert.equal(classifyOutcome(false, new NoResponseError('ECONNRESET', true)), 'fail')
+  assert.equal(classifyOutcome(true, { status: 503, headers: {}, body: '', bytes: Buffer.alloc(0) }), 'unknown')
+  assert.equal(classifyOutcome(true, { status: 422, headers: {}, body: '', bytes: Buffer.alloc(0) }), 'fail')
+  assert.equal(classifyOutcome(true, { status: 303, headers: {}, body: '', bytes: Buffer.alloc(0) }), 'ok')
 })
 
 test('answers of web servers that name no database node are a gap of the database alone', () => {
@@ -156,7 +175,7 @@ test('answers of web servers that name no database node are a gap of the databas
     ...(at === 0 || at === 80 ? { node: 'mariadb01' } : {})
   }))
   assert.equal(findLongestGap(history, 0, 100)?.ms, 20)
-  assert.equal(findLongestGap(history, 0, 100, namesDatabaseNode)?.ms, 80)
+  assert.equal(findLongestGap(history, 0, 100, hasDatabaseNode)?.ms, 80)
 })
 
 test('a slope is that of the best line, and needs two places', () => {
@@ -183,15 +202,15 @@ test('a quantile is a value that was there', () => {
 })
 
 test('what is noticed while nothing is broken is told apart from the faults', () => {
-  const shopping = { fromMs: 0, toMs: 1_000 }
+  const workloadSpan = { fromMs: 0, toMs: 1_000 }
   const fault = { fromMs: 300, toMs: 500 }
   const probes = [0, 20, 250, 270, 290, 310, 490, 510, 600].map(at => ({ ...probe(at), node: 'pg01' }))
-  assert.equal(findUnrest(probes, [shopping], []).longestGapMs, 230)
-  assert.equal(findUnrest(probes, [shopping], [{ fromMs: 100, toMs: 120 }]).longestGapMs, 180)
-  const calm = findUnrest(probes, [shopping], [{ fromMs: 100, toMs: 120 }, fault])
-  assert.equal(calm.longestGapMs, 90, 'a gap that touches a fault is the fault’s')
-  assert.equal(calm.atMs, 515)
-  assert.equal(findUnrest([probe(0), probe(20)], [shopping], []).longestDatabaseGapMs, null)
+  assert.equal(findGapsOutsideFaults(probes, [workloadSpan], []).longestGapMs, 230)
+  assert.equal(findGapsOutsideFaults(probes, [workloadSpan], [{ fromMs: 100, toMs: 120 }]).longestGapMs, 180)
+  const steadyState = findGapsOutsideFaults(probes, [workloadSpan], [{ fromMs: 100, toMs: 120 }, fault])
+  assert.equal(steadyState.longestGapMs, 90, 'a gap that touches a fault is the fault’s')
+  assert.equal(steadyState.atMs, 515)
+  assert.equal(findGapsOutsideFaults([probe(0), probe(20)], [workloadSpan], []).longestDatabaseGapMs, null)
 })
 
 test('between two times of shopping nobody asked, which is no gap', () => {
@@ -200,22 +219,22 @@ test('between two times of shopping nobody asked, which is no gap', () => {
     { fromMs: 0, toMs: 100 },
     { fromMs: 8_990, toMs: 9_100 }
   ]
-  assert.equal(findUnrest(probes, spans, []).longestGapMs, 20)
+  assert.equal(findGapsOutsideFaults(probes, spans, []).longestGapMs, 20)
 })
 
 test('a wait and a failure count as calm only when their action began and ended without a fault', () => {
   const fault = { fromMs: 1_000, toMs: 2_000 }
   const history = [
     probe(0),
-    act(900, 'add', { attempt: 1, outcome: 'unknown', ms: 50 }),
-    act(2_500, 'add', { attempt: 2, outcome: 'unknown' }),
-    act(6_000, 'add', { attempt: 3 }),
-    act(6_000, 'read', { outcome: 'fail', ms: 700, who: 'c02' })
+    customerRequest(900, 'add', { attempt: 1, outcome: 'unknown', ms: 50 }),
+    customerRequest(2_500, 'add', { attempt: 2, outcome: 'unknown' }),
+    customerRequest(6_000, 'add', { attempt: 3 }),
+    customerRequest(6_000, 'read', { outcome: 'fail', ms: 700, who: 'c02' })
   ]
-  const { longestPauseMs, failed } = findUnrest(history, [{ fromMs: 0, toMs: 9_000 }], [fault])
+  const { longestPauseMs, failed } = findGapsOutsideFaults(history, [{ fromMs: 0, toMs: 9_000 }], [fault])
   assert.equal(longestPauseMs, 700)
   assert.deepEqual(
-    failed.map(line => line.at),
+    failed.map(request => request.at),
     [900, 6_000]
   )
 })
@@ -228,8 +247,8 @@ test('an answer that breaks off in the middle is no answer, and nobody waits for
   await once(server.listen(0, '127.0.0.1'), 'listening')
   try {
     const { port } = server.address() as AddressInfo
-    const browser = new Browser(`http://127.0.0.1:${port}`, false)
-    await assert.rejects(browser.get('/'), error => error instanceof NoAnswer && error.sent)
+    const browser = new SimulatedBrowser(`http://127.0.0.1:${port}`, false)
+    await assert.rejects(browser.get('/'), error => error instanceof NoResponseError && error.sent)
   } finally {
     server.close()
   }

@@ -1,25 +1,33 @@
 import assert from 'node:assert/strict'
 import { mock, test } from 'node:test'
-import { renderReport } from '../../lab/report/html.ts'
-import { type FaultRecord, type Result, summarize } from '../../lab/report/result.ts'
-import { type RunSettings, Stage } from '../../lab/runner/context.ts'
+import { renderRunReport } from '../../lab/report/html.ts'
+import { type FaultRecord, type RunResult, summarizeRun } from '../../lab/report/result.ts'
+import { type RunSettings, ScenarioContext } from '../../lab/runner/context.ts'
 import { Lab } from '../../lab/runner/lab.ts'
-import { claimSurvived, type Survival } from '../../lab/trials/common-checks.ts'
-import type { Line } from '../../lab/workload/history.ts'
+import { checkFaultSurvived, type SurvivalCriteria } from '../../lab/trials/common-checks.ts'
+import type { RequestRecord } from '../../lab/workload/history.ts'
 
 const CUSTOMERS = ['c01', 'c02', 'c03', 'c04', 'c05', 'c06']
 const NODE = 'pg01'
 
 /** Ten seconds of shopping with a fault from the third to the seventh; a probe each 20 ms and each customer's reads are answered, but for what `happens`. */
-async function judgeSurvival(
-  happens: (at: number, line: Line) => Partial<Line>,
-  survival: Survival,
+async function runSurvivalChecks(
+  getOverrides: (at: number, request: RequestRecord) => Partial<RequestRecord>,
+  criteria: SurvivalCriteria,
   settings: RunSettings = {}
-): Promise<Result> {
-  const stage = new Stage(new Lab('08'), '.', new AbortController().signal, settings)
-  const add = (at: number, who: string, what: Line['what']) => {
-    const line: Line = { at: stage.startedAt + at, ms: 5, who, what, outcome: 'ok', server: 'web01', node: NODE }
-    stage.history.push({ ...line, ...happens(at, line) })
+): Promise<RunResult> {
+  const context = new ScenarioContext(new Lab('08'), '.', new AbortController().signal, settings)
+  const add = (at: number, who: string, what: RequestRecord['what']) => {
+    const request: RequestRecord = {
+      at: context.startedAt + at,
+      ms: 5,
+      who,
+      what,
+      outcome: 'ok',
+      server: 'web01',
+      node: NODE
+    }
+    context.history.push({ ...request, ...getOverrides(at, request) })
   }
   for (let at = 0; at < 10_000; at += 20) {
     add(at, 'probe', 'probe')
@@ -44,94 +52,100 @@ async function judgeSurvival(
     failedRequests: 0,
     requests: 220
   }
-  stage.faults.push(fault)
-  const console_ = mock.method(console, 'log', () => undefined)
+  context.faults.push(fault)
+  const consoleLog = mock.method(console, 'log', () => undefined)
   try {
-    claimSurvived(stage, fault, survival)
-    assert.equal(stage.claims.length, 0, 'nothing is said while requests may be under way')
-    await stage.stopWorkload()
+    checkFaultSurvived(context, fault, criteria)
+    assert.equal(context.claims.length, 0, 'nothing is said while requests may be under way')
+    await context.stopWorkload()
   } finally {
-    console_.mock.restore()
+    consoleLog.mock.restore()
   }
-  return summarize({
-    ...stage,
+  return summarizeRun({
+    ...context,
     scenario: '08',
     title: 'A pgpool dies',
     source: 'This test',
-    startedAtMs: stage.startedAt,
-    endedAtMs: stage.startedAt + 10_000,
+    startedAtMs: context.startedAt,
+    endedAtMs: context.startedAt + 10_000,
     asked: '',
     machine: '',
     enforceLatency: settings.enforceLatency ?? false
   })
 }
 
-const findMissed = ({ claims }: Result) =>
+const listFailedChecks = ({ claims }: RunResult) =>
   claims.filter(({ holds }) => !holds).map(({ kind, claim, evidence }) => `${kind}: ${claim}. ${evidence}`)
 
-const isRead = (line: Line) => line.what === 'read'
+const isRead = (request: RequestRecord) => request.what === 'read'
 
 test('a fault that nobody notices is survived', async () => {
-  const result = await judgeSurvival(() => ({}), { withinMs: 3_000 })
-  assert.deepEqual(findMissed(result), [])
+  const result = await runSurvivalChecks(() => ({}), { withinMs: 3_000 })
+  assert.deepEqual(listFailedChecks(result), [])
   assert.equal(result.passed, true)
 })
 
 test('a page that apologises is a failed request, however short the gap of the probe was', async () => {
-  const apologies = (at: number, line: Line): Partial<Line> =>
-    isRead(line) && at >= 3_000 && at < 4_000 ? { outcome: 'fail', status: 503 } : {}
-  const result = await judgeSurvival(apologies, { withinMs: 3_000 })
+  const errorPages = (at: number, request: RequestRecord): Partial<RequestRecord> =>
+    isRead(request) && at >= 3_000 && at < 4_000 ? { outcome: 'fail', status: 503 } : {}
+  const result = await runSurvivalChecks(errorPages, { withinMs: 3_000 })
   assert.equal(result.passed, false)
-  assert.match(findMissed(result).join('\n'), /^functional: .*× read 503\)$/)
+  assert.match(listFailedChecks(result).join('\n'), /^functional: .*× read 503\)$/)
 })
 
 test('what was in flight on a dead host may fail where a scenario says so: once for each customer', async () => {
   const lost =
     (until: number) =>
-    (at: number, line: Line): Partial<Line> =>
-      isRead(line) && at >= 3_000 && at < until ? { outcome: 'fail', error: 'ECONNRESET' } : {}
-  const survival = { withinMs: 3_000, mayFail: 'in flight' } as const
-  assert.equal((await judgeSurvival(lost(3_300), survival)).passed, true)
-  assert.equal((await judgeSurvival(lost(3_300), { withinMs: 3_000 })).passed, false)
-  assert.equal((await judgeSurvival(lost(7_000), survival)).passed, false)
+    (at: number, request: RequestRecord): Partial<RequestRecord> =>
+      isRead(request) && at >= 3_000 && at < until ? { outcome: 'fail', error: 'ECONNRESET' } : {}
+  const criteria = { withinMs: 3_000, mayFail: 'in flight' } as const
+  assert.equal((await runSurvivalChecks(lost(3_300), criteria)).passed, true)
+  assert.equal((await runSurvivalChecks(lost(3_300), { withinMs: 3_000 })).passed, false)
+  assert.equal((await runSurvivalChecks(lost(7_000), criteria)).passed, false)
 })
 
 test('a double click and its retries are one interrupted action while the address moves', async () => {
   const refused = { outcome: 'fail', error: 'ECONNREFUSED' } as const
-  const survival = { withinMs: 3_000, mayFail: 'in flight' } as const
+  const criteria = { withinMs: 3_000, mayFail: 'in flight' } as const
   // Each of the six customers fails once from 3,200 ms on. `extra` is a seventh failure, of the first customer.
-  const judge = (first: Partial<Line>, extra: Partial<Line>) =>
-    judgeSurvival((at, line) => {
-      if (at === 3_200 && isRead(line)) return { ...refused, ...first }
-      if (at > 3_200 && at < 3_400 && isRead(line)) return refused
+  const passesWith = (first: Partial<RequestRecord>, extra: Partial<RequestRecord>) =>
+    runSurvivalChecks((at, request) => {
+      if (at === 3_200 && isRead(request)) return { ...refused, ...first }
+      if (at > 3_200 && at < 3_400 && isRead(request)) return refused
       return at === 3_220 ? { who: 'c01', what: 'read', ...refused, ...extra } : {}
-    }, survival).then(({ passed }) => passed)
+    }, criteria).then(({ passed }) => passed)
   const undo = { what: 'undo', operation: 'one key' } as const
-  assert.equal(await judge(undo, undo), true, 'a double click')
-  assert.equal(await judge({}, { attempt: 2 }), true, 'a retry')
-  assert.equal(await judge(undo, { ...undo, operation: 'another key' }), false, 'a second action')
-  assert.equal(await judge({}, { attempt: 2, error: undefined, status: 502 }), false, 'a retry that gets an error page')
+  assert.equal(await passesWith(undo, undo), true, 'a double click')
+  assert.equal(await passesWith({}, { attempt: 2 }), true, 'a retry')
+  assert.equal(await passesWith(undo, { ...undo, operation: 'another key' }), false, 'a second action')
+  assert.equal(
+    await passesWith({}, { attempt: 2, error: undefined, status: 502 }),
+    false,
+    'a retry that gets an error page'
+  )
 })
 
-const slowRead = (at: number, line: Line): Partial<Line> => (isRead(line) && at === 3_200 ? { ms: 13_900 } : {})
+const slowRead = (at: number, request: RequestRecord): Partial<RequestRecord> =>
+  isRead(request) && at === 3_200 ? { ms: 13_900 } : {}
 
 test('a missed latency target is reported and does not fail the run, also if the wait ends after the fault', async () => {
-  const result = await judgeSurvival(slowRead, { withinMs: 3_000 })
-  assert.match(findMissed(result).join('\n'), /^latency: .*a shopper waited 13900 ms at most$/)
+  const result = await runSurvivalChecks(slowRead, { withinMs: 3_000 })
+  assert.match(listFailedChecks(result).join('\n'), /^latency: .*a shopper waited 13900 ms at most$/)
   assert.equal(result.passed, true)
-  assert.match(renderReport(result, ''), /passed, with missed latency targets[\s\S]*! slow/)
+  assert.match(renderRunReport(result, ''), /passed, with missed latency targets[\s\S]*! slow/)
 })
 
 test('a missed latency target fails the run with --enforce-latency', async () => {
-  const result = await judgeSurvival(slowRead, { withinMs: 3_000 }, { enforceLatency: true })
+  const result = await runSurvivalChecks(slowRead, { withinMs: 3_000 }, { enforceLatency: true })
   assert.equal(result.passed, false)
-  assert.match(renderReport(result, ''), /✗ fails/)
-  assert.equal((await judgeSurvival(() => ({}), { withinMs: 3_000 }, { enforceLatency: true })).passed, true)
+  assert.match(renderRunReport(result, ''), /✗ fails/)
+  assert.equal((await runSurvivalChecks(() => ({}), { withinMs: 3_000 }, { enforceLatency: true })).passed, true)
 })
 
 test('a cluster that does not fail over fails the run, although no request fails and latency is not enforced', async () => {
-  const blockedUntilHealed = (at: number): Partial<Line> => (at >= 3_000 && at < 6_500 ? { ms: 6_500 - at } : {})
-  const result = await judgeSurvival(blockedUntilHealed, { withinMs: 60_000 })
-  assert.match(findMissed(result).join('\n'), /^functional: .*customers are served while the fault lasts/)
+  const blockedUntilHealed = (at: number): Partial<RequestRecord> =>
+    at >= 3_000 && at < 6_500 ? { ms: 6_500 - at } : {}
+  const result = await runSurvivalChecks(blockedUntilHealed, { withinMs: 60_000 })
+  assert.match(listFailedChecks(result).join('\n'), /^functional: .*customers are served while the fault lasts/)
   assert.equal(result.passed, false)
 })

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { faultKinds, parseFault } from '../../lab/faults/index.ts'
+import { FAULT_NAMES, parseFault } from '../../lab/faults/index.ts'
 
 test('a fault is asked for by its name and its hosts', () => {
   assert.equal(parseFault('kill', ['web01', 'web02']).name, 'kill -9 of web01 and web02')
@@ -45,5 +45,5 @@ test('there is a fault for each way of dying that the lab promises', () => {
     'jump-clock',
     'reload-haproxy'
   ])
-    assert.ok(faultKinds.includes(kind), kind)
+    assert.ok(FAULT_NAMES.includes(kind), kind)
 })

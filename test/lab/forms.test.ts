@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { findForm, getForm, readForms } from '../../lab/workload/forms.ts'
+import { findForm, getForm, parseForms } from '../../lab/workload/forms.ts'
 import { ItemPage, ListPage } from '../../lab/workload/list-page.ts'
-import { readTold } from '../../lab/workload/write-result.ts'
+import { parseWriteResult } from '../../lab/workload/write-result.ts'
 
 /** As the list's page has them: some buttons of the log-out form, and the fields that add, belong to the rows' form. */
 const page = `<body data-user="7">
@@ -22,20 +22,20 @@ test('a form is found by its own action, not by what a button elsewhere posts to
 })
 
 test('a form sends what a browser sends: hidden, typed, ticked, what names it from elsewhere, and the button', () => {
-  const items = readForms(page).find(({ id }) => id === 'items')
-  assert.deepEqual(items?.press({}, items.button('/carrinho/marcar', '9')), {
+  const items = parseForms(page).find(({ id }) => id === 'items')
+  assert.deepEqual(items?.buildSubmission({}, items.findButton('/carrinho/marcar', '9')), {
     path: '/carrinho/marcar',
     form: {
       ...{ csrf_token: 't', operation: 'k2', boxes: '1', was: '8:3', done: '8', artigo: '9' },
       ...{ entry: '', product_type: '', quantity: '1', unit: '', local: '' }
     }
   })
-  assert.throws(() => items?.press({ merge: '1' }), /has no field merge/)
+  assert.throws(() => items?.buildSubmission({ merge: '1' }), /has no field merge/)
 })
 
 test('with scripts the fields that add are in forms of their own', () => {
-  const add = readForms(page, true).find(({ id }) => id === 'add')
-  assert.deepEqual(add?.press({ product_type: 'chá' }), {
+  const add = parseForms(page, true).find(({ id }) => id === 'add')
+  assert.deepEqual(add?.buildSubmission({ product_type: 'chá' }), {
     path: '/carrinho/',
     form: {
       ...{ csrf_token: 't', operation: 'k1', merge: '1', product_type: 'chá' },
@@ -68,31 +68,37 @@ test('an item’s page counts it, deletes it, and takes another quantity', () =>
   )
   assert.equal(item.adjust(1_000)?.key, 'k3 /carrinho/quantidade 9:1000')
   assert.equal(item.remove()?.key, 'k3 /carrinho/apagar 9')
-  const { sending, ...edit } = item.edit(seen => seen + 1_000) ?? {}
-  assert.deepEqual([sending?.key, edit], ['k3 /carrinho/artigo/9', { seen: 1_500, quantity: 2_500 }])
+  const { request, ...edit } = item.edit(current => current + 1_000) ?? {}
+  assert.deepEqual([request?.key, edit], ['k3 /carrinho/artigo/9', { seen: 1_500, quantity: 2_500 }])
 })
 
-const answer = (status: number, headers: Record<string, string | string[]>, body = '') => {
-  return readTold({ status, headers, body, bytes: Buffer.from(body) })
+const parseResponse = (status: number, headers: Record<string, string | string[]>, body = '') => {
+  return parseWriteResult({ status, headers, body, bytes: Buffer.from(body) })
 }
-const json = (body: object, status = 200) =>
-  answer(status, { 'content-type': 'application/json; charset=utf-8' }, JSON.stringify(body))
-const message = (flash: object) => {
+const parseJsonResponse = (body: object, status = 200) =>
+  parseResponse(status, { 'content-type': 'application/json; charset=utf-8' }, JSON.stringify(body))
+const parseFlashResponse = (flash: object) => {
   const text = Buffer.from(JSON.stringify(flash)).toString('base64url')
-  return answer(303, { location: '/carrinho/', 'set-cookie': ['a=b', `carrinho_flash=${text}.signature; Path=/`] })
+  return parseResponse(303, {
+    location: '/carrinho/',
+    'set-cookie': ['a=b', `carrinho_flash=${text}.signature; Path=/`]
+  })
 }
 
 test('what an answer says of a write is the same, whether a script or a page is told', () => {
-  assert.deepEqual(json({ status: 'done', version: 3, missing: [] }), { version: 3 })
-  assert.deepEqual(message({ kind: 'success', key: 'list.js.ticked', undo: { version: 3 } }), { version: 3 })
-  assert.deepEqual(json({ status: 'done', missing: [7], message: 'gone' }), { missing: true })
-  assert.deepEqual(message({ kind: 'info', key: 'flash.goneOne' }), { missing: true })
-  assert.deepEqual(json({ error: 'out_of_bounds' }, 409), { refused: '409' })
-  assert.deepEqual(message({ kind: 'error', key: 'flash.outOfBounds' }), { refused: 'flash.outOfBounds' })
-  assert.deepEqual(json({ removed: [7, 8], kept: [], version: 4 }), { version: 4, removed: [7, 8] })
-  assert.deepEqual(message({ kind: 'success', key: 'flash.cleared', params: { count: 2 }, undo: { version: 4 } }), {
-    version: 4,
-    removedCount: 2
-  })
-  assert.deepEqual(message({ kind: 'info', key: 'flash.nothingCleared' }), { removed: [] })
+  assert.deepEqual(parseJsonResponse({ status: 'done', version: 3, missing: [] }), { version: 3 })
+  assert.deepEqual(parseFlashResponse({ kind: 'success', key: 'list.js.ticked', undo: { version: 3 } }), { version: 3 })
+  assert.deepEqual(parseJsonResponse({ status: 'done', missing: [7], message: 'gone' }), { missing: true })
+  assert.deepEqual(parseFlashResponse({ kind: 'info', key: 'flash.goneOne' }), { missing: true })
+  assert.deepEqual(parseJsonResponse({ error: 'out_of_bounds' }, 409), { refused: '409' })
+  assert.deepEqual(parseFlashResponse({ kind: 'error', key: 'flash.outOfBounds' }), { refused: 'flash.outOfBounds' })
+  assert.deepEqual(parseJsonResponse({ removed: [7, 8], kept: [], version: 4 }), { version: 4, removed: [7, 8] })
+  assert.deepEqual(
+    parseFlashResponse({ kind: 'success', key: 'flash.cleared', params: { count: 2 }, undo: { version: 4 } }),
+    {
+      version: 4,
+      removedCount: 2
+    }
+  )
+  assert.deepEqual(parseFlashResponse({ kind: 'info', key: 'flash.nothingCleared' }), { removed: [] })
 })

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { sumMetric } from '../../lab/checker/metrics.ts'
+import { sumMetricByLabel } from '../../lab/checker/metrics.ts'
 
 const TEXT = `# HELP retries_total Run again
 # TYPE retries_total counter
@@ -13,12 +13,12 @@ plain 4.5
 
 test('a metric is added up by its label, and no other metric with it', () => {
   assert.deepEqual(
-    [...sumMetric(TEXT, 'retries_total', 'cause')],
+    [...sumMetricByLabel(TEXT, 'retries_total', 'cause')],
     [
       ['1213', 5],
       ['1205', 1]
     ]
   )
-  assert.deepEqual([...sumMetric(TEXT, 'plain', 'cause')], [['', 4.5]])
-  assert.deepEqual([...sumMetric(TEXT, 'absent', 'cause')], [])
+  assert.deepEqual([...sumMetricByLabel(TEXT, 'plain', 'cause')], [['', 4.5]])
+  assert.deepEqual([...sumMetricByLabel(TEXT, 'absent', 'cause')], [])
 })

@@ -2,28 +2,28 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { checkLedger } from '../../lab/checker/ledger.ts'
 import { checkReads } from '../../lab/checker/reads.ts'
-import type { Line } from '../../lab/workload/history.ts'
+import type { RequestRecord } from '../../lab/workload/history.ts'
 
 /** Two customers, `c01` and `c01/2`, share a list. Each request takes 5 ms. */
-const act = (at: number, what: Line['what'], more: Partial<Line> = {}): Line => {
-  return { at, ms: 5, who: 'c01', what, outcome: 'ok', operation: `${what} ${at}`, server: 'web01', ...more }
+const record = (at: number, what: RequestRecord['what'], overrides: Partial<RequestRecord> = {}): RequestRecord => {
+  return { at, ms: 5, who: 'c01', what, outcome: 'ok', operation: `${what} ${at}`, server: 'web01', ...overrides }
 }
-const add = (at: number, item: string, quantity = 2, more: Partial<Line> = {}) =>
-  act(at, 'add', { item, quantity: quantity * 1_000, ...more })
+const add = (at: number, item: string, quantity = 2, overrides: Partial<RequestRecord> = {}) =>
+  record(at, 'add', { item, quantity: quantity * 1_000, ...overrides })
 type Rows = Record<string, [quantity: number, done?: boolean]>
-const read = (at: number, rows: Rows, more: Partial<Line> = {}) =>
-  act(at, 'read', {
+const read = (at: number, rows: Rows, overrides: Partial<RequestRecord> = {}) =>
+  record(at, 'read', {
     items: Object.keys(rows),
     ticked: Object.keys(rows).filter(item => rows[item]?.[1]),
     quantities: Object.values(rows).map(([quantity]) => quantity * 1_000),
-    ...more
+    ...overrides
   })
 
-const isRight = (...history: Line[]) => {
+const assertNoAnomaly = (...history: RequestRecord[]) => {
   const { wrong, examples } = checkReads(history)
   assert.equal(wrong, 0, examples.join('; '))
 }
-const isWrong = (kind: string, text: RegExp, ...history: Line[]) => {
+const assertAnomaly = (kind: string, text: RegExp, ...history: RequestRecord[]) => {
   const { kinds, examples } = checkReads(history)
   assert.deepEqual(kinds, { [kind]: 1 }, examples.join('; '))
   assert.match(examples.join('; '), text)
@@ -38,88 +38,95 @@ test('2 that became 4 for a while, and were 2 at the end, are found', () => {
     read(40, { a: [2], b: [1] }),
     { ...read(50, { a: [2], b: [1] }), what: 'final' as const }
   ]
-  isWrong('altered', /^c01 through web02 and mariadb02: 4 instead of 2, as if 2 was added twice: a$/, ...history)
+  assertAnomaly('altered', /^c01 through web02 and mariadb02: 4 instead of 2, as if 2 was added twice: a$/, ...history)
   assert.equal(checkLedger(history).verdict, 'good', 'the end alone does not tell')
 })
 
 test('a read that misses what was acknowledged is wrong: stale where the whole list was so before, else lost', () => {
   const history = [add(0, 'a'), add(10, 'b')]
-  isWrong('stale', /stale by 15 ms \(lost: b\)/, ...history, read(30, { a: [2] }))
-  isWrong('lost', /: lost: a$/, ...history, read(30, { b: [2] }))
-  isWrong('stale', /lost: a, lost: b/, ...history, read(30, {}))
+  assertAnomaly('stale', /stale by 15 ms \(lost: b\)/, ...history, read(30, { a: [2] }))
+  assertAnomaly('lost', /: lost: a$/, ...history, read(30, { b: [2] }))
+  assertAnomaly('stale', /lost: a, lost: b/, ...history, read(30, {}))
 })
 
 test('a read that shows what was taken away is stale, or it came back', () => {
-  const history = [add(0, 'a'), act(10, 'remove', { item: 'a' })]
-  isWrong('stale', /removed, yet there: a/, ...history, read(20, { a: [2] }))
-  isWrong('back', /removed, yet there: a/, ...history, add(20, 'b'), read(30, { a: [2], b: [2] }))
-  isWrong('back', /never written, yet there: c/, ...history, read(20, { c: [1] }))
+  const history = [add(0, 'a'), record(10, 'remove', { item: 'a' })]
+  assertAnomaly('stale', /removed, yet there: a/, ...history, read(20, { a: [2] }))
+  assertAnomaly('back', /removed, yet there: a/, ...history, add(20, 'b'), read(30, { a: [2], b: [2] }))
+  assertAnomaly('back', /never written, yet there: c/, ...history, read(20, { c: [1] }))
 })
 
 test('an item that is there twice is wrong, though each is as it should be', () => {
-  const twice = { items: ['a', 'a'], quantities: [2_000, 2_000], ticked: [] }
-  isWrong('twice', /2 times: a/, add(0, 'a'), act(10, 'read', twice))
+  const duplicated = { items: ['a', 'a'], quantities: [2_000, 2_000], ticked: [] }
+  assertAnomaly('twice', /2 times: a/, add(0, 'a'), record(10, 'read', duplicated))
 })
 
 test('a read that shows an older tick or quantity is stale', () => {
-  const ticked = [add(0, 'a'), act(10, 'tick', { item: 'a', done: true })]
-  isWrong('stale', /ticked, yet to buy again: a/, ...ticked, read(20, { a: [2] }))
-  const taken = [...ticked, act(20, 'undo', { undoes: 'tick 10' })]
-  isWrong('stale', /unticked, yet ticked: a/, ...taken, read(30, { a: [2, true] }))
-  const more = [add(0, 'a'), act(10, 'adjust', { item: 'a', delta: 1_000 })]
-  isWrong('stale', /2 instead of 3/, ...more, read(20, { a: [2] }))
-  const cleared = [...ticked, act(20, 'clear', { asked: ['a'], cleared: ['a'] })]
-  isWrong('stale', /yet there: a/, ...cleared, read(30, { a: [2, true] }))
+  const ticked = [add(0, 'a'), record(10, 'tick', { item: 'a', done: true })]
+  assertAnomaly('stale', /ticked, yet to buy again: a/, ...ticked, read(20, { a: [2] }))
+  const undone = [...ticked, record(20, 'undo', { undoes: 'tick 10' })]
+  assertAnomaly('stale', /unticked, yet ticked: a/, ...undone, read(30, { a: [2, true] }))
+  const incremented = [add(0, 'a'), record(10, 'adjust', { item: 'a', delta: 1_000 })]
+  assertAnomaly('stale', /2 instead of 3/, ...incremented, read(20, { a: [2] }))
+  const cleared = [...ticked, record(20, 'clear', { asked: ['a'], cleared: ['a'] })]
+  assertAnomaly('stale', /yet there: a/, ...cleared, read(30, { a: [2, true] }))
 })
 
 test('what is under way while a list is read may be in it or not', () => {
-  const during = (what: Line['what'], more: Partial<Line>) => act(103, what, { ms: 20, who: 'c01/2', ...more })
-  for (const rows of [{}, { a: [2] }] as Rows[]) isRight(during('add', { item: 'a', quantity: 2_000 }), read(100, rows))
+  const concurrent = (what: RequestRecord['what'], overrides: Partial<RequestRecord>) =>
+    record(103, what, { ms: 20, who: 'c01/2', ...overrides })
+  for (const rows of [{}, { a: [2] }] as Rows[])
+    assertNoAnomaly(concurrent('add', { item: 'a', quantity: 2_000 }), read(100, rows))
   for (const quantity of [2, 3]) {
-    isRight(add(0, 'a'), during('adjust', { item: 'a', delta: 1_000 }), read(110, { a: [quantity] }))
+    assertNoAnomaly(add(0, 'a'), concurrent('adjust', { item: 'a', delta: 1_000 }), read(110, { a: [quantity] }))
   }
-  isWrong('back', /yet there: a/, read(100, { a: [2] }), add(106, 'a'))
+  assertAnomaly('back', /yet there: a/, read(100, { a: [2] }), add(106, 'a'))
 })
 
 test('who sees a later write sees the earlier one, too', () => {
-  const steps = [101, 111].map(at => act(at, 'adjust', { item: 'a', delta: at === 101 ? 1_000 : 5_000 }))
-  for (const quantity of [2, 3, 8]) isRight(add(0, 'a'), ...steps, read(100, { a: [quantity] }, { ms: 30 }))
-  isWrong('altered', /7 instead of/, add(0, 'a'), ...steps, read(100, { a: [7] }, { ms: 30 }))
+  const steps = [101, 111].map(at => record(at, 'adjust', { item: 'a', delta: at === 101 ? 1_000 : 5_000 }))
+  for (const quantity of [2, 3, 8]) assertNoAnomaly(add(0, 'a'), ...steps, read(100, { a: [quantity] }, { ms: 30 }))
+  assertAnomaly('altered', /7 instead of/, add(0, 'a'), ...steps, read(100, { a: [7] }, { ms: 30 }))
 })
 
 test('what is added to what is there stays as it is, and says so; what was ticked is to buy again', () => {
-  const again = add(10, 'a', 3, { who: 'c01/2', missing: true })
-  isRight(add(0, 'a'), again, read(20, { a: [2] }))
-  isWrong('altered', /5 instead of 2, as if 3 was added twice/, add(0, 'a'), again, read(20, { a: [5] }))
-  isRight(add(0, 'a'), act(10, 'tick', { item: 'a', done: true }), add(20, 'a', 3), read(30, { a: [3] }))
-  const both = [add(0, 'a'), act(10, 'tick', { item: 'a', done: true }), add(20, 'a', 3)]
-  isRight(...both, act(30, 'undo', { undoes: 'add 20' }), read(40, { a: [2, true] }))
+  const duplicate = add(10, 'a', 3, { who: 'c01/2', missing: true })
+  assertNoAnomaly(add(0, 'a'), duplicate, read(20, { a: [2] }))
+  assertAnomaly('altered', /5 instead of 2, as if 3 was added twice/, add(0, 'a'), duplicate, read(20, { a: [5] }))
+  assertNoAnomaly(add(0, 'a'), record(10, 'tick', { item: 'a', done: true }), add(20, 'a', 3), read(30, { a: [3] }))
+  const readded = [add(0, 'a'), record(10, 'tick', { item: 'a', done: true }), add(20, 'a', 3)]
+  assertNoAnomaly(...readded, record(30, 'undo', { undoes: 'add 20' }), read(40, { a: [2, true] }))
   // Of a double click the first said so, and before the second it was ticked.
   const clicks = [add(10, 'a', 3, { operation: 'k', missing: true }), add(20, 'a', 3, { operation: 'k' })]
-  isRight(add(0, 'a'), ...clicks, act(15, 'tick', { item: 'a', done: true }), read(40, { a: [3] }))
+  assertNoAnomaly(add(0, 'a'), ...clicks, record(15, 'tick', { item: 'a', done: true }), read(40, { a: [3] }))
 })
 
 test('a double click, a repetition and an old form that is sent again count once', () => {
   const key = { operation: 'k' }
   const clicks = [add(0, 'a', 2, { ...key, ms: 50 }), add(1, 'a', 2, key)]
-  isRight(...clicks, read(10, { a: [2] }), read(60, { a: [2] }))
-  isWrong('stale', /lost: a/, ...clicks, read(10, {}))
-  const old = [add(0, 'a', 2, key), act(10, 'adjust', { item: 'a', delta: 1_000 }), add(90_000, 'a', 2, key)]
-  isRight(...old, read(90_010, { a: [3] }))
-  isWrong('altered', /5 instead of 3/, ...old, read(90_010, { a: [5] }))
+  assertNoAnomaly(...clicks, read(10, { a: [2] }), read(60, { a: [2] }))
+  assertAnomaly('stale', /lost: a/, ...clicks, read(10, {}))
+  const resubmitted = [add(0, 'a', 2, key), record(10, 'adjust', { item: 'a', delta: 1_000 }), add(90_000, 'a', 2, key)]
+  assertNoAnomaly(...resubmitted, read(90_010, { a: [3] }))
+  assertAnomaly('altered', /5 instead of 3/, ...resubmitted, read(90_010, { a: [5] }))
 })
 
 test('a write without an answer may be done at any time since, or never', () => {
-  const step = act(10, 'adjust', { item: 'a', delta: 1_000, outcome: 'unknown' })
-  isRight(add(0, 'a'), step, read(20, { a: [2] }), read(30, { a: [3] }))
-  isWrong('altered', /4 instead of/, add(0, 'a'), step, read(20, { a: [4] }))
-  isRight(read(0, {}), act(10, 'add', { item: 'a', outcome: 'unknown' }), read(20, {}))
+  const step = record(10, 'adjust', { item: 'a', delta: 1_000, outcome: 'unknown' })
+  assertNoAnomaly(add(0, 'a'), step, read(20, { a: [2] }), read(30, { a: [3] }))
+  assertAnomaly('altered', /4 instead of/, add(0, 'a'), step, read(20, { a: [4] }))
+  assertNoAnomaly(read(0, {}), record(10, 'add', { item: 'a', outcome: 'unknown' }), read(20, {}))
 })
 
 test('a page does not show how much there is of what is ticked', () => {
-  const ticked = [add(0, 'a'), act(10, 'tick', { item: 'a', done: true })]
-  isRight(...ticked, act(20, 'page', { items: ['a'], ticked: ['a'], quantities: [null] }))
-  isWrong('stale', /yet to buy again/, ...ticked, act(20, 'page', { items: ['a'], ticked: [], quantities: [2_000] }))
+  const ticked = [add(0, 'a'), record(10, 'tick', { item: 'a', done: true })]
+  assertNoAnomaly(...ticked, record(20, 'page', { items: ['a'], ticked: ['a'], quantities: [null] }))
+  assertAnomaly(
+    'stale',
+    /yet to buy again/,
+    ...ticked,
+    record(20, 'page', { items: ['a'], ticked: [], quantities: [2_000] })
+  )
 })
 
 test('reads after a write are counted, and those through another server or node', () => {

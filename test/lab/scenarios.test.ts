@@ -3,19 +3,19 @@ import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
 import { fileURLToPath } from 'node:url'
 import { Lab, readEnvFile } from '../../lab/runner/lab.ts'
-import { isHost, OCTETS } from '../../lab/runner/network.ts'
-import { describeHttps, publishedAt } from '../../lab/runner/published.ts'
+import { HOST_OCTETS, isHost } from '../../lab/runner/network.ts'
+import { getHttpsInstructions, getPublishedEndpoints } from '../../lab/runner/published.ts'
 import { scenarios } from '../../lab/scenarios/index.ts'
 
-const path = (relative: string) => fileURLToPath(new URL(`../../${relative}`, import.meta.url))
+const resolvePath = (relative: string) => fileURLToPath(new URL(`../../${relative}`, import.meta.url))
 
 test('plain `docker compose up` starts scenario 04', () => {
-  assert.equal(readFileSync(path('.env'), 'utf8'), readFileSync(path('lab/scenarios/04.env'), 'utf8'))
+  assert.equal(readFileSync(resolvePath('.env'), 'utf8'), readFileSync(resolvePath('lab/scenarios/04.env'), 'utf8'))
 })
 
 test('every scenario’s file carries its number and names only hosts that there are', () => {
   for (const { number } of scenarios) {
-    const variables = readEnvFile(path(`lab/scenarios/${number}.env`))
+    const variables = readEnvFile(resolvePath(`lab/scenarios/${number}.env`))
     assert.equal(variables.SCENARIO, number)
     const hosts = variables.COMPOSE_PROFILES?.split(',') ?? []
     assert.deepEqual(
@@ -27,8 +27,8 @@ test('every scenario’s file carries its number and names only hosts that there
 })
 
 test('the compose file gives each host the address that the runner knows', () => {
-  const compose = readFileSync(path('docker-compose.yml'), 'utf8')
-  for (const [host, octet] of Object.entries(OCTETS)) {
+  const compose = readFileSync(resolvePath('docker-compose.yml'), 'utf8')
+  for (const [host, octet] of Object.entries(HOST_OCTETS)) {
     const service = compose.slice(compose.indexOf(`\n  ${host}:\n`))
     const address = /ipv4_address: "\$\{LAB_NET:-172\.30\.1\}\.(\d+)"/.exec(service)?.[1]
     assert.equal(Number(address), octet, host)
@@ -36,54 +36,55 @@ test('the compose file gives each host the address that the runner knows', () =>
 })
 
 test('the runner tells where the compose file publishes the site, and of HTTPS where its balancers speak it', () => {
-  const compose = readFileSync(path('docker-compose.yml'), 'utf8')
-  const usual = publishedAt({})
-  for (const { variable, port, address } of usual.ports) {
-    const [, own, inside] = new RegExp(`- "(.*):\\$\\{${variable}:-${port}\\}:(\\d+)"`).exec(compose) ?? []
-    assert.equal(own?.replace(/^\$\{LAB_ADDRESS:-(.*)\}$/, '$1'), address, variable)
-    assert.equal(Number(inside), port)
+  const compose = readFileSync(resolvePath('docker-compose.yml'), 'utf8')
+  const defaults = getPublishedEndpoints({})
+  for (const { variable, port, address } of defaults.ports) {
+    const [, boundAddress, containerPort] =
+      new RegExp(`- "(.*):\\$\\{${variable}:-${port}\\}:(\\d+)"`).exec(compose) ?? []
+    assert.equal(boundAddress?.replace(/^\$\{LAB_ADDRESS:-(.*)\}$/, '$1'), address, variable)
+    assert.equal(Number(containerPort), port)
   }
-  const here = { LAB_ADDRESS: '192.168.1.20', LAB_HTTPS_PORT: '9443' }
+  const env = { LAB_ADDRESS: '192.168.1.20', LAB_HTTPS_PORT: '9443' }
   assert.match(
-    describeHttps('04', here).join(),
+    getHttpsInstructions('04', env).join(),
     /https:\/\/192\.168\.1\.20:9443.*http:\/\/192\.168\.1\.20:8080\/lab\.crt/
   )
   for (const { number } of scenarios) {
     const { WEB_HAPROXY_CONFIG: file = 'web.cfg', COMPOSE_PROFILES = '' } = readEnvFile(
-      path(`lab/scenarios/${number}.env`)
+      resolvePath(`lab/scenarios/${number}.env`)
     )
-    const speaks = readFileSync(path(`lab/config/haproxy/${file}`), 'utf8').includes('ssl crt')
-    assert.equal(new Lab(number).hasHttps, speaks && COMPOSE_PROFILES.includes('haproxy01'), number)
+    const servesHttps = readFileSync(resolvePath(`lab/config/haproxy/${file}`), 'utf8').includes('ssl crt')
+    assert.equal(new Lab(number).hasHttps, servesHttps && COMPOSE_PROFILES.includes('haproxy01'), number)
   }
 })
 
 test('hosts of one kind have one image, and one of them, there wherever the others are, builds it', () => {
-  const compose = readFileSync(path('docker-compose.yml'), 'utf8')
+  const compose = readFileSync(resolvePath('docker-compose.yml'), 'utf8')
   const [kinds = '', services = ''] = compose.split('\nservices:\n')
-  const imageOfKind = new Map<string, string>()
+  const imageByKind = new Map<string, string>()
   for (const [block, kind] of kinds.matchAll(/^x-[\w-]+: &([\w-]+)\n(?: .*\n)+/gm)) {
     const image = /^ {2}image: (\S+)$/m.exec(block)?.[1]
-    if (image) imageOfKind.set(kind as string, image)
+    if (image) imageByKind.set(kind as string, image)
   }
-  const imageOf = new Map<string, string>()
+  const imageByHost = new Map<string, string>()
   const builders = new Map<string, string[]>()
   for (const [block, host] of (services.split('\nnetworks:\n')[0] as string).matchAll(/^ {2}(\w+):\n(?: {4}.*\n)+/gm)) {
     const kind = /<<: \*([\w-]+)$/m.exec(block)?.[1] as string
-    const image = /^ {4}image: (\S+)$/m.exec(block)?.[1] ?? imageOfKind.get(kind)
+    const image = /^ {4}image: (\S+)$/m.exec(block)?.[1] ?? imageByKind.get(kind)
     assert.ok(image, `${host} has an image`)
-    imageOf.set(host as string, image)
+    imageByHost.set(host as string, image)
     if (/^ {4}build:/m.test(block)) builders.set(image, [...(builders.get(image) ?? []), host as string])
   }
-  assert.ok(Object.keys(OCTETS).every(host => imageOf.has(host)))
+  assert.ok(Object.keys(HOST_OCTETS).every(host => imageByHost.has(host)))
   assert.ok(!/^ {2}build:/m.test(kinds), 'no kind builds for each of its hosts')
   for (const [image, hosts] of builders) assert.equal(hosts.length, 1, image)
   for (const { number } of scenarios) {
-    const variables = readEnvFile(path(`lab/scenarios/${number}.env`))
+    const variables = readEnvFile(resolvePath(`lab/scenarios/${number}.env`))
     const hosts = variables.COMPOSE_PROFILES?.split(',') ?? []
     for (const host of hosts) {
-      const image = (imageOf.get(host) as string).replace(
+      const image = (imageByHost.get(host) as string).replace(
         /\$\{(\w+):-([^}]*)\}/g,
-        (_, name, usual) => variables[name] ?? usual
+        (_, name, defaultValue) => variables[name] ?? defaultValue
       )
       const [builder] = builders.get(image) ?? []
       assert.ok(hosts.includes(builder as string), `${number}: ${builder} builds the image of ${host}, ${image}`)
@@ -92,8 +93,8 @@ test('hosts of one kind have one image, and one of them, there wherever the othe
 })
 
 test('the lab’s databases are made for all text, whatever locale their hosts have', () => {
-  const postgres = readFileSync(path('lab/images/postgres/entrypoint.sh'), 'utf8')
+  const postgres = readFileSync(resolvePath('lab/images/postgres/entrypoint.sh'), 'utf8')
   assert.match(postgres, /\binitdb .*--encoding UTF8\b/)
-  const mariadb = readFileSync(path('lab/images/mariadb/entrypoint.sh'), 'utf8')
+  const mariadb = readFileSync(resolvePath('lab/images/mariadb/entrypoint.sh'), 'utf8')
   assert.match(mariadb, /create database \S+ character set utf8mb4\b/)
 })

@@ -8,28 +8,28 @@ import { test } from 'node:test'
 import { gzipSync } from 'node:zlib'
 import sharp from 'sharp'
 import {
-  addedIn,
-  apiSite,
+  ApiClient,
   assertProblem,
-  documentOf,
-  filesIn,
-  folderOfFiles,
+  createApiToken,
+  createFilesDir,
+  createPhoto,
+  fetchOpenApiDocument,
   forEachEngine,
-  itemIn,
-  ofPhone,
-  Program,
-  pathOf,
-  patiently,
-  photo,
-  sendPicture,
+  listPictureFiles,
+  PHONE_PHOTO_SIZE,
+  parseAddedPicture,
+  parseItemResponse,
+  scaledTimeout,
+  sharedApiSite,
   sharedSite,
   signedIn,
-  tokenFor,
+  stripApiPrefix,
+  uploadPictureViaApi,
   wait
 } from '../helper.ts'
 
 /** The body follows, by whoever calls. */
-const beginSending = ({ url }: { url: string }, { token }: Program, path: string, length: number) =>
+const startUpload = ({ url }: { url: string }, { token }: ApiClient, path: string, length: number) =>
   http.request(`${url}/api/v1${path}`, {
     method: 'POST',
     agent: false,
@@ -41,55 +41,72 @@ const beginSending = ({ url }: { url: string }, { token }: Program, path: string
     }
   })
 
-async function statusOf(sent: http.ClientRequest): Promise<number | undefined> {
-  const [answer] = (await once(sent, 'response')) as [http.IncomingMessage]
-  answer.resume()
-  return answer.statusCode
+async function awaitStatus(upload: http.ClientRequest): Promise<number | undefined> {
+  const [response] = (await once(upload, 'response')) as [http.IncomingMessage]
+  response.resume()
+  return response.statusCode
 }
 
 forEachEngine(
   'what the API takes for no picture',
   engine => {
-    const folder = folderOfFiles()
-    const { site, member } = apiSite(engine, undefined, { FILES_DIR: folder, FILES_MS: '60000' })
-    const latin = (text: string) => async () => Buffer.from(text, 'latin1')
-    const plain = () => sharp({ create: { width: 9000, height: 6000, channels: 3, background: '#888' } })
-    const large = async () => Buffer.concat([await photo(ofPhone), Buffer.alloc(32 << 20)])
+    const folder = createFilesDir()
+    const { site, createUser } = sharedApiSite(engine, undefined, { FILES_DIR: folder, FILES_MS: '60000' })
+    const latin1Body = (text: string) => async () => Buffer.from(text, 'latin1')
+    const hugeImage = () => sharp({ create: { width: 9000, height: 6000, channels: 3, background: '#888' } })
+    const oversized = async () => Buffer.concat([await createPhoto(PHONE_PHOTO_SIZE), Buffer.alloc(32 << 20)])
     const cases: [string, () => Promise<Buffer | undefined>, number, string, RegExp][] = [
       ['nothing', async () => undefined, 400, 'invalid', /./],
       ['an empty body', async () => Buffer.alloc(0), 400, 'invalid', /./],
-      ['SVG', latin('<svg xmlns="http://www.w3.org/2000/svg"/>'), 415, 'not_a_picture', /JPEG, PNG or WebP/],
-      ['HEIC', latin('\0\0\0\x18ftypheic\0\0\0\0mif1heic'), 415, 'not_a_picture', /HEIC/],
-      ['half a picture', async () => (await photo(ofPhone)).subarray(0, 9000), 400, 'invalid', /damaged/],
-      ['54 million pixels', () => plain().png().toBuffer(), 413, 'too_large', /50 million pixels/],
-      ['more than 32 MB', large, 413, 'too_large', /32 MB/]
+      ['SVG', latin1Body('<svg xmlns="http://www.w3.org/2000/svg"/>'), 415, 'not_a_picture', /JPEG, PNG or WebP/],
+      ['HEIC', latin1Body('\0\0\0\x18ftypheic\0\0\0\0mif1heic'), 415, 'not_a_picture', /HEIC/],
+      [
+        'half a picture',
+        async () => (await createPhoto(PHONE_PHOTO_SIZE)).subarray(0, 9000),
+        400,
+        'invalid',
+        /damaged/
+      ],
+      ['54 million pixels', () => hugeImage().png().toBuffer(), 413, 'too_large', /50 million pixels/],
+      ['more than 32 MB', oversized, 413, 'too_large', /32 MB/]
     ]
-    for (const [title, make, status, code, detail] of cases) {
+    for (const [title, buildBody, status, code, detail] of cases) {
       test(`${title}: is refused with the reason, nothing is kept, and the key is free`, async t => {
-        const { program } = await member(t)
-        const { id } = itemIn(await program.post('/lists/first/items', { name: 'Pão' }))
+        const { apiClient } = await createUser(t)
+        const { id } = parseItemResponse(await apiClient.post('/lists/first/items', { name: 'Pão' }))
         const path = `/lists/first/items/${id}/pictures`
         const key = { headers: { 'idempotency-key': randomUUID() } }
-        const before = await filesIn(folder)
-        const { errors } = assertProblem(await sendPicture(program, path, await make(), key), status, code)
+        const before = await listPictureFiles(folder)
+        const { errors } = assertProblem(
+          await uploadPictureViaApi(apiClient, path, await buildBody(), key),
+          status,
+          code
+        )
         assert.deepEqual(
-          errors?.map(({ field, in: place, pointer }) => [field, place, pointer]),
+          errors?.map(({ field, in: location, pointer }) => [field, location, pointer]),
           [['body', 'body', '']]
         )
         assert.match(errors?.[0]?.detail ?? '', detail)
-        assert.deepEqual(await filesIn(folder), before)
-        assert.equal((await sendPicture(program, path, await photo({ width: 60, height: 40 }), key)).status, 201)
+        assert.deepEqual(await listPictureFiles(folder), before)
+        assert.equal(
+          (await uploadPictureViaApi(apiClient, path, await createPhoto({ width: 60, height: 40 }), key)).status,
+          201
+        )
       })
     }
 
     test('another type than one of pictures is refused before it is read as anything', async t => {
-      const { program } = await member(t)
-      const { id } = itemIn(await program.post('/lists/first/items', { name: 'Pão' }))
+      const { apiClient } = await createUser(t)
+      const { id } = parseItemResponse(await apiClient.post('/lists/first/items', { name: 'Pão' }))
       const path = `/lists/first/items/${id}/pictures`
-      const sent = await photo({ width: 60, height: 40 })
-      const packed = { 'content-type': 'image/jpeg', 'content-encoding': 'gzip' }
-      for (const body of [sent, gzipSync(sent)]) {
-        assertProblem(await sendPicture(program, path, body, { headers: packed }), 415, 'unsupported_media_type')
+      const jpeg = await createPhoto({ width: 60, height: 40 })
+      const gzipHeaders = { 'content-type': 'image/jpeg', 'content-encoding': 'gzip' }
+      for (const body of [jpeg, gzipSync(jpeg)]) {
+        assertProblem(
+          await uploadPictureViaApi(apiClient, path, body, { headers: gzipHeaders }),
+          415,
+          'unsupported_media_type'
+        )
       }
       for (const type of [
         undefined,
@@ -102,66 +119,69 @@ forEachEngine(
         'ximage/jpeg',
         'application/octet-streams'
       ]) {
-        const reply = await sendPicture(program, path, sent, { headers: { 'content-type': type } })
+        const reply = await uploadPictureViaApi(apiClient, path, jpeg, { headers: { 'content-type': type } })
         assertProblem(reply, 415, 'unsupported_media_type')
       }
       // Nor does any other route take a picture, or more than it did.
-      for (const other of ['/lists/first/items', `/lists/first/items/${id}/adjust`, '/lists']) {
-        assertProblem(await sendPicture(program, other, sent), 415, 'unsupported_media_type')
-        const long = { raw: JSON.stringify({ name: 'x'.repeat(70_000) }) }
+      for (const otherPath of ['/lists/first/items', `/lists/first/items/${id}/adjust`, '/lists']) {
+        assertProblem(await uploadPictureViaApi(apiClient, otherPath, jpeg), 415, 'unsupported_media_type')
+        const longBody = { raw: JSON.stringify({ name: 'x'.repeat(70_000) }) }
         assertProblem(
-          await program.post(other, undefined, { ...long, headers: { 'content-type': 'application/json' } }),
+          await apiClient.post(otherPath, undefined, { ...longBody, headers: { 'content-type': 'application/json' } }),
           413,
           'too_large'
         )
       }
-      assert.equal((await program.get(path)).text.includes('"pictures":[]'), true)
+      assert.equal((await apiClient.get(path)).text.includes('"pictures":[]'), true)
     })
 
     test('a picture that is cut off is not added', async t => {
-      const { program } = await member(t)
-      const { id } = itemIn(await program.post('/lists/first/items', { name: 'Pão' }))
+      const { apiClient } = await createUser(t)
+      const { id } = parseItemResponse(await apiClient.post('/lists/first/items', { name: 'Pão' }))
       const path = `/lists/first/items/${id}/pictures`
-      const sent = await photo()
-      const before = await filesIn(folder)
+      const jpeg = await createPhoto()
+      const before = await listPictureFiles(folder)
       await new Promise<void>(resolve => {
-        const cut = beginSending(site.server, program, path, sent.length)
-        cut.once('error', () => resolve())
-        cut.write(sent.subarray(0, sent.length >> 1), () => cut.destroy(new Error('cut')))
+        const upload = startUpload(site.server, apiClient, path, jpeg.length)
+        upload.once('error', () => resolve())
+        upload.write(jpeg.subarray(0, jpeg.length >> 1), () => upload.destroy(new Error('cut')))
       })
-      assert.equal((await sendPicture(program, path, await photo({ width: 60, height: 40 }))).status, 201)
-      assert.equal((await filesIn(folder)).length, before.length + 2)
+      assert.equal(
+        (await uploadPictureViaApi(apiClient, path, await createPhoto({ width: 60, height: 40 }))).status,
+        201
+      )
+      assert.equal((await listPictureFiles(folder)).length, before.length + 2)
     })
 
     test('a file that the disk has lost or changed is not there, and the others are', async t => {
-      const { program } = await member(t)
-      const { id } = itemIn(await program.post('/lists/first/items', { name: 'Pão' }))
+      const { apiClient } = await createUser(t)
+      const { id } = parseItemResponse(await apiClient.post('/lists/first/items', { name: 'Pão' }))
       const path = `/lists/first/items/${id}/pictures`
-      const sent = await photo()
-      const bad = addedIn(await sendPicture(program, path, sent))
-      const good = addedIn(await sendPicture(program, path, await photo()))
+      const jpeg = await createPhoto()
+      const bad = parseAddedPicture(await uploadPictureViaApi(apiClient, path, jpeg))
+      const good = parseAddedPicture(await uploadPictureViaApi(apiClient, path, await createPhoto()))
       await writeFile(join(folder, bad.id.slice(0, 2), bad.id), 'something else')
-      assertProblem(await program.get(pathOf(bad.url)), 404, 'not_found')
-      assert.equal((await program.get(pathOf(good.url))).status, 200)
-      assert.equal((await sendPicture(program, path, sent)).status, 200)
-      assert.equal((await program.get(pathOf(bad.url))).status, 200)
+      assertProblem(await apiClient.get(stripApiPrefix(bad.url)), 404, 'not_found')
+      assert.equal((await apiClient.get(stripApiPrefix(good.url))).status, 200)
+      assert.equal((await uploadPictureViaApi(apiClient, path, jpeg)).status, 200)
+      assert.equal((await apiClient.get(stripApiPrefix(bad.url))).status, 200)
     })
 
     test('of three at a time of an account one is told to come again, while the others arrive', async t => {
-      const { program } = await member(t)
-      const { id } = itemIn(await program.post('/lists/first/items', { name: 'Pão' }))
+      const { apiClient } = await createUser(t)
+      const { id } = parseItemResponse(await apiClient.post('/lists/first/items', { name: 'Pão' }))
       const path = `/lists/first/items/${id}/pictures`
-      const photos = await Promise.all([photo(), photo(), photo()])
-      const arriving = photos.map(sent => beginSending(site.server, program, path, sent.length))
-      const statuses = arriving.map(statusOf)
-      for (const [n, sent] of photos.entries()) arriving[n]?.write(sent.subarray(0, 100))
+      const photos = await Promise.all([createPhoto(), createPhoto(), createPhoto()])
+      const uploads = photos.map(jpeg => startUpload(site.server, apiClient, path, jpeg.length))
+      const statuses = uploads.map(awaitStatus)
+      for (const [n, jpeg] of photos.entries()) uploads[n]?.write(jpeg.subarray(0, 100))
       assert.equal(await Promise.race(statuses), 503)
-      for (const [n, sent] of photos.entries()) arriving[n]?.end(sent.subarray(100))
+      for (const [n, jpeg] of photos.entries()) uploads[n]?.end(jpeg.subarray(100))
       assert.deepEqual((await Promise.all(statuses)).sort(), [201, 201, 503])
     })
 
     test('the document says what a picture may be, and is no JSON', async () => {
-      const { paths } = await documentOf(site.server.url)
+      const { paths } = await fetchOpenApiDocument(site.server.url)
       const operation = paths['/api/v1/lists/{list}/items/{item}/pictures']?.post as unknown as {
         requestBody: { required: boolean; content: Record<string, { schema: { type: string; format: string } }> }
       }
@@ -175,8 +195,8 @@ forEachEngine(
       for (const { schema } of Object.values(operation.requestBody.content)) {
         assert.deepEqual([schema.type, schema.format], ['string', 'binary'])
       }
-      const read = paths['/api/v1/lists/{list}/items/{item}/pictures/{picture}']?.get
-      assert.deepEqual(Object.keys(read?.responses['200']?.content ?? {}), ['image/jpeg'])
+      const getOperation = paths['/api/v1/lists/{list}/items/{item}/pictures/{picture}']?.get
+      assert.deepEqual(Object.keys(getOperation?.responses['200']?.content ?? {}), ['image/jpeg'])
     })
   },
   ['sqlite']
@@ -185,19 +205,19 @@ forEachEngine(
 forEachEngine(
   'a picture that is sent slowly',
   engine => {
-    const limitMs = Number(patiently(2000))
-    const site = sharedSite(engine, { FILES_DIR: folderOfFiles(), FILES_MS: '60000', DB_REQUEST_MS: String(limitMs) })
+    const limitMs = Number(scaledTimeout(2000))
+    const site = sharedSite(engine, { FILES_DIR: createFilesDir(), FILES_MS: '60000', DB_REQUEST_MS: String(limitMs) })
 
     test('is added although sending it took longer than the database may take', async t => {
       const { account } = await signedIn(t, site.server)
-      const program = new Program(site.server, await tokenFor(site, account.email, 'write'))
-      const { id } = itemIn(await program.post('/lists/first/items', { name: 'Pão' }))
-      const sent = await photo()
-      const slow = beginSending(site.server, program, `/lists/first/items/${id}/pictures`, sent.length)
-      const status = statusOf(slow)
-      slow.write(sent.subarray(0, 100))
+      const apiClient = new ApiClient(site.server, await createApiToken(site, account.email, 'write'))
+      const { id } = parseItemResponse(await apiClient.post('/lists/first/items', { name: 'Pão' }))
+      const jpeg = await createPhoto()
+      const upload = startUpload(site.server, apiClient, `/lists/first/items/${id}/pictures`, jpeg.length)
+      const status = awaitStatus(upload)
+      upload.write(jpeg.subarray(0, 100))
       await wait(limitMs + 500)
-      slow.end(sent.subarray(100))
+      upload.end(jpeg.subarray(100))
       assert.equal(await status, 201)
     })
   },

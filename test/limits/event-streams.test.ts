@@ -7,13 +7,13 @@ describe('the stream of events', () => {
   const site = sharedSite('sqlite')
 
   /** Sends these requests on one connection without waiting for their answers, and collects what comes back. */
-  const open = async (t: TestContext, client: Client, ...lines: string[]) => {
+  const sendPipelined = async (t: TestContext, client: Client, ...lines: string[]) => {
     const cookie = [...client.cookies].map(pair => pair.join('=')).join('; ')
     const socket = connect(site.server.port, '127.0.0.1').on('error', () => {})
     t.after(() => socket.destroy())
     const connection = { socket, text: '' }
-    socket.on('data', part => {
-      connection.text += part
+    socket.on('data', chunk => {
+      connection.text += chunk
     })
     socket.write(lines.map(line => `${line} HTTP/1.1\r\nhost: localhost\r\ncookie: ${cookie}\r\n\r\n`).join(''))
     await eventually(() => assert.match(connection.text, /^HTTP\/1.1 200/))
@@ -21,19 +21,19 @@ describe('the stream of events', () => {
   }
 
   test('answers HEAD with its headers, and leaves the connection free', async t => {
-    const connection = await open(t, await signedIn(t, site.server), 'HEAD /eventos', 'GET /whoami')
+    const connection = await sendPipelined(t, await signedIn(t, site.server), 'HEAD /eventos', 'GET /whoami')
     await eventually(() => assert.match(connection.text, /text\/event-stream.*uptimeSeconds/s))
   })
 
   test('ends the oldest of more than twenty, also after one whose client left before it began', async t => {
     const ana = await signedIn(t, site.server)
-    const left = await open(t, ana, 'GET /eventos', 'GET /eventos')
-    await eventually(() => assert.match(left.text, /event: ready/))
-    left.socket.destroy()
+    const abandoned = await sendPipelined(t, ana, 'GET /eventos', 'GET /eventos')
+    await eventually(() => assert.match(abandoned.text, /event: ready/))
+    abandoned.socket.destroy()
 
-    const oldest = await open(t, ana, 'GET /eventos')
+    const oldest = await sendPipelined(t, ana, 'GET /eventos')
     let newest = oldest
-    for (let more = 0; more < 20; more++) newest = await open(t, ana, 'GET /eventos')
+    for (let n = 0; n < 20; n++) newest = await sendPipelined(t, ana, 'GET /eventos')
     // A second write to a response that has ended would end the process.
     await eventually(() => assert.match(newest.text, /event: alive/))
     await eventually(() => assert.match(newest.text, /event: alive.*event: alive/s))

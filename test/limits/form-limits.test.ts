@@ -4,58 +4,58 @@ import { join } from 'node:path'
 import { test } from 'node:test'
 import { pathToFileURL } from 'node:url'
 import {
-  choiceForm,
-  confirmationForm,
-  forgottenForm,
+  changePasswordForm,
+  forgotPasswordForm,
   identityForm,
   loginForm,
-  passwordForm,
+  newPasswordForm,
+  passwordConfirmationForm,
   signupForm
 } from '../../src/accounts/schema.ts'
-import { tokenForm } from '../../src/accounts/tokens/schema.ts'
+import { newTokenForm } from '../../src/accounts/tokens/schema.ts'
 import { searchForm } from '../../src/http/request/search-form.ts'
-import { VIEWS } from '../../src/http/response/views.ts'
-import { entryForm, itemForm, quickForm } from '../../src/lists/items/schema.ts'
+import { VIEWS_FOLDER } from '../../src/http/response/views.ts'
+import { itemFieldsForm, legacyItemForm, quickEntryForm } from '../../src/lists/items/schema.ts'
 import { listForm } from '../../src/lists/schema.ts'
 import type { AnyForm, FormField } from '../../src/shared/form-schema.ts'
-import { siteWithMail } from '../helper/mailbox.ts'
-import { rows } from '../helper/row-forms.ts'
+import { sharedSiteWithMail } from '../helper/mailbox.ts'
+import { getItemRows } from '../helper/row-forms.ts'
 import {
   type Attributes,
   Client,
   findTags,
   forEachEngine,
   newAccount,
-  type Reply,
-  root,
+  REPO_ROOT,
   type Scope,
   signedIn,
+  type TestResponse,
   visibleText
 } from '../helper.ts'
 
 /** A letter of four bytes, which a browser counts as two. */
-const WIDE = '𝒳'
+const ASTRAL_LETTER = '𝒳'
 
-type Answer = Pick<Reply, 'status' | 'text'>
+type FormResponse = Pick<TestResponse, 'status' | 'text'>
 
-interface Case {
+interface FormCase {
   form: AnyForm
   page: string
   action: string
   /** All fields, filled in well; by their names. */
-  good: Record<string, string>
+  validValues: Record<string, string>
   isSignedIn?: false
 }
 
-const emailOf = (length: number) => {
+const emailOfLength = (length: number) => {
   const { email } = newAccount()
   return 'x'.repeat(length - email.length) + email
 }
-const letters = ['x', 'ç', WIDE].map(letter => (length: number) => letter.repeat(length))
+const textBuilders = ['x', 'ç', ASTRAL_LETTER].map(letter => (length: number) => letter.repeat(length))
 const password = 'uma palavra-passe comprida'
 const item = { product_type: 'Leite', quantity: '1', unit: 'l', local: 'Mercado', note: '' }
 
-function casesFor(client: Client & { account: { password: string; email: string } }, id: string | number): Case[] {
+function casesFor(client: Client & { account: { password: string; email: string } }, id: string | number): FormCase[] {
   const current = client.account.password
   return [
     {
@@ -63,7 +63,7 @@ function casesFor(client: Client & { account: { password: string; email: string 
       page: '/signup',
       action: '/signup',
       /** Nobody signs up twice. */
-      get good() {
+      get validValues() {
         return { name: 'Ana', email: newAccount().email, password }
       },
       isSignedIn: false
@@ -72,54 +72,69 @@ function casesFor(client: Client & { account: { password: string; email: string 
       form: loginForm,
       page: '/login',
       action: '/login',
-      good: { email: client.account.email, password: current },
+      validValues: { email: client.account.email, password: current },
       isSignedIn: false
     },
     {
-      form: forgottenForm,
+      form: forgotPasswordForm,
       page: '/recuperar',
       action: '/recuperar',
-      good: { email: client.account.email },
+      validValues: { email: client.account.email },
       isSignedIn: false
     },
-    { form: entryForm, page: '/carrinho/novo', action: '/carrinho/', good: item },
-    { form: quickForm, page: '/carrinho/', action: '/carrinho/', good: { entry: 'leite' } },
-    { form: entryForm, page: `/carrinho/artigo/${id}`, action: `/carrinho/artigo/${id}`, good: item },
-    { form: listForm, page: '/listas/', action: '/listas/', good: { name: 'Festa' } },
-    { form: listForm, page: '/carrinho/opcoes', action: '/carrinho/nome', good: { name: 'Casa' } },
+    { form: itemFieldsForm, page: '/carrinho/novo', action: '/carrinho/', validValues: item },
+    { form: quickEntryForm, page: '/carrinho/', action: '/carrinho/', validValues: { entry: 'leite' } },
+    { form: itemFieldsForm, page: `/carrinho/artigo/${id}`, action: `/carrinho/artigo/${id}`, validValues: item },
+    { form: listForm, page: '/listas/', action: '/listas/', validValues: { name: 'Festa' } },
+    { form: listForm, page: '/carrinho/opcoes', action: '/carrinho/nome', validValues: { name: 'Casa' } },
     {
       form: identityForm,
       page: '/conta',
       action: '/conta/identidade',
-      good: { name: 'Ana', email: client.account.email, password: current }
+      validValues: { name: 'Ana', email: client.account.email, password: current }
     },
     {
-      form: passwordForm,
+      form: changePasswordForm,
       page: '/conta',
       action: '/conta/password',
-      good: { password: current, new_password: password, new_password_again: password }
+      validValues: { password: current, new_password: password, new_password_again: password }
     },
-    { form: confirmationForm, page: '/conta', action: '/conta/sessoes', good: { password: current } },
-    { form: confirmationForm, page: '/conta/apagar', action: '/conta/apagar', good: { password: current } },
+    { form: passwordConfirmationForm, page: '/conta', action: '/conta/sessoes', validValues: { password: current } },
     {
-      form: tokenForm,
+      form: passwordConfirmationForm,
+      page: '/conta/apagar',
+      action: '/conta/apagar',
+      validValues: { password: current }
+    },
+    {
+      form: newTokenForm,
       page: '/conta/tokens',
       action: '/conta/tokens',
-      good: { name: 'portátil', scope: 'read', days: '30', password: current }
+      validValues: { name: 'portátil', scope: 'read', days: '30', password: current }
     },
-    ...['/procurar', '/listas/'].map(page => ({ form: searchForm, page, action: '/procurar', good: { q: 'leite' } })),
-    { form: searchForm, page: '/carrinho/habituais?q=leite', action: '/carrinho/habituais', good: { q: 'leite' } }
+    ...['/procurar', '/listas/'].map(page => ({
+      form: searchForm,
+      page,
+      action: '/procurar',
+      validValues: { q: 'leite' }
+    })),
+    {
+      form: searchForm,
+      page: '/carrinho/habituais?q=leite',
+      action: '/carrinho/habituais',
+      validValues: { q: 'leite' }
+    }
   ]
 }
 
 /** The forms of a page that are sent there, each with its fields that are typed in. */
-function formsIn(html: string, action: string): Attributes[][] {
+function findForms(html: string, action: string): Attributes[][] {
   return [...html.matchAll(/<form\b([^>]*)>([\s\S]*?)<\/form>/g)]
     .filter(([, head]) => findTags(`<form${head}>`, 'form')[0]?.action === action)
-    .map(([, , inside = '']) => typedIn(inside))
+    .map(([, , inside = '']) => findTextFields(inside))
     .filter(fields => fields.length > 0)
 }
-const typedIn = (html: string): Attributes[] => [
+const findTextFields = (html: string): Attributes[] => [
   ...findTags(html, 'input').filter(
     ({ type = 'text', name, hidden }) =>
       name !== undefined && hidden === undefined && !['hidden', 'checkbox', 'radio', 'file'].includes(type)
@@ -127,19 +142,19 @@ const typedIn = (html: string): Attributes[] => [
   ...findTags(html, 'textarea').filter(({ name }) => name !== undefined)
 ]
 
-const problemAt = (html: string, { id = '' }: Attributes): string =>
+const getFieldError = (html: string, { id = '' }: Attributes): string =>
   visibleText(
     new RegExp(`<p class="wrong" id="${id.replace(/^f-/, 'e-')}">[\\s\\S]*?</p>`).exec(html)?.[0] ?? ''
   ).trim()
 
 forEachEngine('what a form’s fields say of their limits', engine => {
   // Without mail nobody is asked whose password is forgotten.
-  const site = siteWithMail(engine)
+  const site = sharedSiteWithMail(engine)
 
-  const member = async (t: Scope) => {
+  const createUserWithCases = async (t: Scope) => {
     const client = await signedIn(t, site.server)
     await client.addItem()
-    const [{ id = 0 } = {}] = await rows(client)
+    const [{ id = 0 } = {}] = await getItemRows(client)
     // So that there are other sessions to end.
     await new Client(t, site.server).login(client.account)
     return { client, cases: casesFor(client, id) }
@@ -148,19 +163,19 @@ forEachEngine('what a form’s fields say of their limits', engine => {
   /** Each field of each form, with what to send of the others. */
   async function forEachField(
     t: Scope,
-    look: (
+    check: (
       field: FormField,
       input: Attributes,
-      of: Case & { send: (value: string) => Promise<Answer> }
+      formCase: FormCase & { send: (value: string) => Promise<FormResponse> }
     ) => Promise<void>
   ) {
-    const { client, cases } = await member(t)
-    for (const one of cases) {
-      const { form, page, action, isSignedIn = true } = one
+    const { client, cases } = await createUserWithCases(t)
+    for (const formCase of cases) {
+      const { form, page, action, isSignedIn = true } = formCase
       for (const field of Object.values(form.fields)) {
-        const who = isSignedIn ? client : new Client(t, site.server)
-        const { text } = await who.get(page)
-        const input = formsIn(text, action)
+        const browser = isSignedIn ? client : new Client(t, site.server)
+        const { text } = await browser.get(page)
+        const input = findForms(text, action)
           .flat()
           .find(({ name }) => name === field.name)
         if (!input) {
@@ -170,54 +185,56 @@ forEachEngine('what a form’s fields say of their limits', engine => {
           )
           continue
         }
-        const send = async (value: string): Promise<Answer> => {
+        const send = async (value: string): Promise<FormResponse> => {
           const visitor = isSignedIn ? client : new Client(t, site.server)
           await visitor.get(page)
           const operation = visitor.hidden('operation') ?? ''
-          return visitor.post(action, { ...one.good, operation, [field.name]: value })
+          return visitor.post(action, { ...formCase.validValues, operation, [field.name]: value })
         }
-        await look(field, input, { ...one, send })
+        await check(field, input, { ...formCase, send })
       }
     }
   }
   test('each is what the server takes: that long passes, one longer is refused at the field', async t => {
-    const seen: string[] = []
+    const checkedLimits: string[] = []
     await forEachField(t, async ({ name, isSecret }, input, { page, send }) => {
       const { maxlength, 'data-max': max } = input
-      const what = `${page}: ${name}`
-      if (isSecret) return assert.equal(maxlength, undefined, what)
+      const label = `${page}: ${name}`
+      if (isSecret) return assert.equal(maxlength, undefined, label)
       if (max !== undefined) {
-        assert.equal((await send(max)).status, 303, what)
+        assert.equal((await send(max)).status, 303, label)
         const { status, text } = await send(String(Number(max) + 1))
-        assert.equal(status, 400, what)
-        assert.notEqual(problemAt(text, input), '', what)
+        assert.equal(status, 400, label)
+        assert.notEqual(getFieldError(text, input), '', label)
         return
       }
       if (name === 'entry' || name === 'q') return
-      assert.ok(maxlength, what)
-      seen.push(`${name} ${maxlength}`)
+      assert.ok(maxlength, label)
+      checkedLimits.push(`${name} ${maxlength}`)
       const length = Number(maxlength)
-      for (const make of name === 'email' ? [emailOf] : letters) {
-        const value = make(length)
-        const right = await send(value)
+      for (const buildValue of name === 'email' ? [emailOfLength] : textBuilders) {
+        const value = buildValue(length)
+        const atLimit = await send(value)
         // The e-mail of a login is nobody’s, which is not said at the field.
-        if (page === '/login') assert.equal(problemAt(right.text, input), '', what)
-        else assert.ok(right.status < 400, `${what}: ${right.status} ${visibleText(right.text)}`)
-        const longer = value.startsWith(WIDE) ? WIDE + value : `x${value}`
+        if (page === '/login') assert.equal(getFieldError(atLimit.text, input), '', label)
+        else assert.ok(atLimit.status < 400, `${label}: ${atLimit.status} ${visibleText(atLimit.text)}`)
+        const longer = value.startsWith(ASTRAL_LETTER) ? ASTRAL_LETTER + value : `x${value}`
         const { status, text } = await send(longer)
-        assert.equal(status, 400, what)
-        assert.match(problemAt(text, input), new RegExp(`\\b${length}\\b`), what)
-        const [kept] = [...findTags(text, 'input'), ...findTags(text, 'textarea')].filter(({ id }) => id === input.id)
-        assert.equal(kept?.['aria-invalid'], 'true', what)
-        assert.ok(text.includes(longer), `${what}: what was typed is gone`)
+        assert.equal(status, 400, label)
+        assert.match(getFieldError(text, input), new RegExp(`\\b${length}\\b`), label)
+        const [renderedInput] = [...findTags(text, 'input'), ...findTags(text, 'textarea')].filter(
+          ({ id }) => id === input.id
+        )
+        assert.equal(renderedInput?.['aria-invalid'], 'true', label)
+        assert.ok(text.includes(longer), `${label}: what was typed is gone`)
       }
     })
-    for (const one of ['product_type 140', 'unit 12', 'local 140', 'note 500', 'name 80', 'name 140', 'email 255'])
-      assert.ok(seen.includes(one), one)
+    for (const expected of ['product_type 140', 'unit 12', 'local 140', 'note 500', 'name 80', 'name 140', 'email 255'])
+      assert.ok(checkedLimits.includes(expected), expected)
   })
 
   test('a note’s lines count as one character each, as in the field', async t => {
-    const { client } = await member(t)
+    const { client } = await createUserWithCases(t)
     const send = async (note: string) => {
       await client.get('/carrinho/')
       return client.post('/carrinho/', { ...item, note, operation: client.hidden('operation') ?? '' })
@@ -231,15 +248,15 @@ forEachEngine('what a form’s fields say of their limits', engine => {
       // Of nothing everything is found.
       if (name === 'q') return assert.equal(input.required, undefined)
       const { status, text } = await send('')
-      const what = `${page}: ${name}`
-      if (input.required === undefined) return assert.equal(status, 303, what)
-      assert.equal(status, 400, `${what} ${action}`)
-      assert.notEqual(problemAt(text, input), '', what)
+      const label = `${page}: ${name}`
+      if (input.required === undefined) return assert.equal(status, 303, label)
+      assert.equal(status, 400, `${label} ${action}`)
+      assert.notEqual(getFieldError(text, input), '', label)
     })
   })
 
   test('a new password of the longest length is taken, and one longer refused at its field', async t => {
-    const { client } = await member(t)
+    const { client } = await createUserWithCases(t)
     const longest = `senha ${'abc défg '.repeat(30)}`.slice(0, 256)
     for (const [value, status] of [
       [`${longest}x`, 400],
@@ -247,20 +264,20 @@ forEachEngine('what a form’s fields say of their limits', engine => {
     ] as const) {
       await client.get('/conta')
       const form = { password: client.account.password, new_password: value, new_password_again: value }
-      const { status: answered, text } = await client.post('/conta/password', form)
-      assert.equal(answered, status)
-      if (status === 400) assert.match(problemAt(text, { id: 'f-new_password' }), /256/)
+      const { status: actualStatus, text } = await client.post('/conta/password', form)
+      assert.equal(actualStatus, status)
+      if (status === 400) assert.match(getFieldError(text, { id: 'f-new_password' }), /256/)
     }
   })
 
   test('what is looked for may be as long as its field, and of more the beginning is looked for', async t => {
-    const { client } = await member(t)
+    const { client } = await createUserWithCases(t)
     const longest = 'x'.repeat(140)
     await client.get('/carrinho/')
     await client.post('/carrinho/', { ...item, product_type: longest, operation: client.hidden('operation') ?? '' })
     for (const page of ['/procurar', '/listas/', '/carrinho/habituais?q=leite']) {
       const { text } = await client.get(page)
-      const input = typedIn(text).find(({ name }) => name === 'q')
+      const input = findTextFields(text).find(({ name }) => name === 'q')
       assert.equal(input?.maxlength, '140', page)
     }
     for (const query of [longest, `${longest}y`]) {
@@ -270,8 +287,8 @@ forEachEngine('what a form’s fields say of their limits', engine => {
   })
 
   test('each choice that is offered is taken', async t => {
-    const { client, cases } = await member(t)
-    const { good = {} } = cases.find(({ form }) => form === tokenForm) ?? {}
+    const { client, cases } = await createUserWithCases(t)
+    const { validValues = {} } = cases.find(({ form }) => form === newTokenForm) ?? {}
     const { text } = await client.get('/conta/tokens')
     for (const [, name = '', options = ''] of text.matchAll(/<select[^>]* name="(\w+)">([\s\S]*?)<\/select>/g)) {
       const values = findTags(options, 'option').map(({ value = '' }) => value)
@@ -279,16 +296,19 @@ forEachEngine('what a form’s fields say of their limits', engine => {
       for (const value of values) {
         await client.get('/conta/tokens')
         const operation = client.hidden('operation') ?? ''
-        assert.ok((await client.post('/conta/tokens', { ...good, operation, [name]: value })).status < 400, value)
+        assert.ok(
+          (await client.post('/conta/tokens', { ...validValues, operation, [name]: value })).status < 400,
+          value
+        )
       }
     }
   })
 
   test('every form of a schema is looked at here, and every field of those pages is of one', async t => {
-    const { client, cases } = await member(t)
+    const { client, cases } = await createUserWithCases(t)
     // The guide’s names alone, for programs; and the two fields of `passwordForm` that choose a new one.
-    const looked = new Set([...cases.map(({ form }) => form), itemForm, choiceForm])
-    const source = join(root, 'src')
+    const coveredForms = new Set([...cases.map(({ form }) => form), legacyItemForm, newPasswordForm])
+    const source = join(REPO_ROOT, 'src')
     const files = readdirSync(source, { recursive: true, encoding: 'utf8' }).filter(name =>
       /(schema|forms?)\.ts$/.test(name)
     )
@@ -296,16 +316,19 @@ forEachEngine('what a form’s fields say of their limits', engine => {
       const exported = await import(pathToFileURL(join(source, file)).href)
       for (const [name, form] of Object.entries<Partial<AnyForm> | undefined>(exported)) {
         const hasFields = typeof form?.fields === 'object' && Object.keys(form.fields).length > 0
-        assert.ok(!hasFields || looked.has(form as AnyForm), `${file}: ${name}`)
+        assert.ok(!hasFields || coveredForms.has(form as AnyForm), `${file}: ${name}`)
       }
     }
     for (const page of new Set(cases.map(({ page }) => page))) {
-      const who = cases.find(one => one.page === page)?.isSignedIn === false ? new Client(t, site.server) : client
-      const { text } = await who.get(page)
-      const names = cases.filter(one => one.page === page).flatMap(one => Object.values(one.form.fields))
-      for (const { name = '' } of typedIn(text))
+      const browser =
+        cases.find(formCase => formCase.page === page)?.isSignedIn === false ? new Client(t, site.server) : client
+      const { text } = await browser.get(page)
+      const knownFields = cases
+        .filter(formCase => formCase.page === page)
+        .flatMap(formCase => Object.values(formCase.form.fields))
+      for (const { name = '' } of findTextFields(text))
         assert.ok(
-          names.some(field => field.name === name),
+          knownFields.some(field => field.name === name),
           `${page}: ${name}`
         )
     }
@@ -313,8 +336,8 @@ forEachEngine('what a form’s fields say of their limits', engine => {
 })
 
 test('no template has a limit of its own', () => {
-  for (const file of readdirSync(VIEWS)) {
-    const text = readFileSync(join(VIEWS, file), 'utf8')
+  for (const file of readdirSync(VIEWS_FOLDER)) {
+    const text = readFileSync(join(VIEWS_FOLDER, file), 'utf8')
     assert.doesNotMatch(text, /\b(maxlength|minlength|pattern|min|max)=/, file)
   }
 })

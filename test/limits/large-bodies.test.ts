@@ -3,22 +3,22 @@ import { randomUUID } from 'node:crypto'
 import net from 'node:net'
 import { test } from 'node:test'
 import {
-  apiSite,
+  type ApiClient,
   type Client,
+  createFilesDir,
   defer,
-  folderOfFiles,
   forEachEngine,
-  itemIn,
-  type Program,
+  parseItemResponse,
   type Scope,
-  visibleText,
-  withItem
+  sharedApiSite,
+  signedInWithItem,
+  visibleText
 } from '../helper.ts'
 
 const MEGABYTE = 1024 * 1024
 const HUNDRED_MB = 100 * MEGABYTE
 
-interface Sent {
+interface RawRequest {
   path: string
   headers: Record<string, string>
   /** Of the body, in the order in which they are sent. */
@@ -26,33 +26,33 @@ interface Sent {
 }
 
 /** What is heard of the answer to a POST until it is whole. The connection is kept open, and `rest` goes on sending. */
-async function answerTo(t: Scope, port: number, { path, headers, parts = [] }: Sent, isAll = false) {
+async function postRaw(t: Scope, port: number, { path, headers, parts = [] }: RawRequest, sendsWholeBody = false) {
   const socket = net.connect({ port, host: '127.0.0.1', allowHalfOpen: true })
   defer(t, () => socket.destroy())
   const lines = Object.entries({ host: `127.0.0.1:${port}`, ...headers }).map(
     ([name, value]) => `${name}: ${value}\r\n`
   )
-  const heard: Buffer[] = []
-  let isWhole = false
-  const whole = new Promise<string>((resolve, reject) => {
+  const received: Buffer[] = []
+  let isComplete = false
+  const completeResponse = new Promise<string>((resolve, reject) => {
     socket.once('error', reject)
     socket.on('data', chunk => {
-      heard.push(chunk)
-      const text = Buffer.concat(heard).toString()
+      received.push(chunk)
+      const text = Buffer.concat(received).toString()
       const [head = '', body = ''] = text.split(/\r\n\r\n([\s\S]*)/)
       const length = /^content-length: (\d+)/im.exec(head)?.[1]
-      isWhole = length === undefined ? body.endsWith('0\r\n\r\n') : Buffer.byteLength(body) >= Number(length)
-      if (isWhole) resolve(text)
+      isComplete = length === undefined ? body.endsWith('0\r\n\r\n') : Buffer.byteLength(body) >= Number(length)
+      if (isComplete) resolve(text)
     })
-    socket.once('end', () => reject(new Error(`only heard: ${Buffer.concat(heard)}`)))
+    socket.once('end', () => reject(new Error(`only heard: ${Buffer.concat(received)}`)))
   })
-  whole.catch(() => {})
+  completeResponse.catch(() => {})
   socket.write(`POST ${path} HTTP/1.1\r\n${lines.join('')}\r\n`)
   for (const part of parts) {
-    if (isWhole && !isAll) break
+    if (isComplete && !sendsWholeBody) break
     await new Promise<void>((resolve, reject) => socket.write(part, error => (error ? reject(error) : resolve())))
   }
-  return whole
+  return completeResponse
 }
 
 function* zeros(bytes: number, isChunked = false) {
@@ -66,14 +66,14 @@ const FORM = 'application/x-www-form-urlencoded'
 const FILE_FORM = 'multipart/form-data; boundary=x'
 const FILE_HEAD = '--x\r\ncontent-disposition: form-data; name="fotografia"; filename="a.jpg"\r\n\r\n'
 
-const ofPerson = ({ cookies }: Client, url: string, type: string, headers = {}) => ({
+const browserHeaders = ({ cookies }: Client, url: string, type: string, headers = {}) => ({
   'content-type': type,
   origin: url,
   accept: 'text/html',
   cookie: [...cookies].map(([name, value]) => `${name}=${value}`).join('; '),
   ...headers
 })
-const ofProgram = ({ token }: Program, type: string) => ({
+const apiHeaders = ({ token }: ApiClient, type: string) => ({
   'content-type': type,
   authorization: `Bearer ${token}`,
   'idempotency-key': randomUUID()
@@ -82,89 +82,89 @@ const ofProgram = ({ token }: Program, type: string) => ({
 forEachEngine(
   'a body that is too large',
   engine => {
-    const { site, member } = apiSite(engine, undefined, { FILES_DIR: folderOfFiles(), FILES_MS: '60000' })
+    const { site, createUser } = sharedApiSite(engine, undefined, { FILES_DIR: createFilesDir(), FILES_MS: '60000' })
 
     /** A request to each kind of route that takes a body, and what its answer says. */
-    async function requests(t: Scope): Promise<[Sent, RegExp][]> {
+    async function buildRequests(t: Scope): Promise<[RawRequest, RegExp][]> {
       const { url } = site.server
-      const { client, page } = await withItem(t, site.server)
-      const { program } = await member(t)
-      const { id } = itemIn(await program.post('/lists/first/items', { name: 'Pão' }))
+      const { client, page } = await signedInWithItem(t, site.server)
+      const { apiClient } = await createUser(t)
+      const { id } = parseItemResponse(await apiClient.post('/lists/first/items', { name: 'Pão' }))
       const api = '/api/v1/lists/first/items'
       return [
-        [{ path: page, headers: ofPerson(client, url, FILE_FORM) }, /A fotografia tem mais de 32 MB/],
-        [{ path: '/carrinho/', headers: ofPerson(client, url, FORM) }, /passa o tamanho permitido/],
-        [{ path: '/login', headers: ofPerson(client, url, FORM) }, /passa o tamanho permitido/],
+        [{ path: page, headers: browserHeaders(client, url, FILE_FORM) }, /A fotografia tem mais de 32 MB/],
+        [{ path: '/carrinho/', headers: browserHeaders(client, url, FORM) }, /passa o tamanho permitido/],
+        [{ path: '/login', headers: browserHeaders(client, url, FORM) }, /passa o tamanho permitido/],
         [
           {
             path: '/apagar_artigo',
-            headers: ofPerson(client, url, 'application/json', { accept: 'application/json' })
+            headers: browserHeaders(client, url, 'application/json', { accept: 'application/json' })
           },
           /"error":"too_large"/
         ],
-        [{ path: api, headers: ofProgram(program, 'application/json') }, /"code":"too_large"/],
-        [{ path: `${api}/${id}/pictures`, headers: ofProgram(program, 'image/jpeg') }, /"code":"too_large"/]
+        [{ path: api, headers: apiHeaders(apiClient, 'application/json') }, /"code":"too_large"/],
+        [{ path: `${api}/${id}/pictures`, headers: apiHeaders(apiClient, 'image/jpeg') }, /"code":"too_large"/]
       ]
     }
 
     test('is refused by its Content-Length, before any of it was sent', async t => {
-      for (const [{ path, headers }, told] of await requests(t)) {
-        const said = { ...headers, 'content-length': String(HUNDRED_MB) }
-        const answer = await answerTo(t, site.server.port, { path, headers: said })
-        assert.match(answer, /^HTTP\/1\.1 413 /, path)
-        assert.match(answer, told)
+      for (const [{ path, headers }, message] of await buildRequests(t)) {
+        const requestHeaders = { ...headers, 'content-length': String(HUNDRED_MB) }
+        const response = await postRaw(t, site.server.port, { path, headers: requestHeaders })
+        assert.match(response, /^HTTP\/1\.1 413 /, path)
+        assert.match(response, message)
       }
     })
 
     test('is refused once more than the limit came, where its length is not said', async t => {
-      for (const [{ path, headers }, told] of await requests(t)) {
-        const said = { ...headers, 'transfer-encoding': 'chunked' }
+      for (const [{ path, headers }, message] of await buildRequests(t)) {
+        const requestHeaders = { ...headers, 'transfer-encoding': 'chunked' }
         const head =
           headers['content-type'] === FILE_FORM ? [`${FILE_HEAD.length.toString(16)}\r\n${FILE_HEAD}\r\n`] : []
         // The last chunk never comes.
         const parts = [...head, ...zeros(34 * MEGABYTE, true)]
-        const answer = await answerTo(t, site.server.port, { path, headers: said, parts })
-        assert.match(answer, /^HTTP\/1\.1 413 /, path)
-        assert.match(answer, told)
+        const response = await postRaw(t, site.server.port, { path, headers: requestHeaders, parts })
+        assert.match(response, /^HTTP\/1\.1 413 /, path)
+        assert.match(response, message)
       }
     })
 
     test('is refused where it comes a byte at a time, as each chunk costs far more memory than its byte', async t => {
-      for (const [{ path, headers }] of await requests(t)) {
+      for (const [{ path, headers }] of await buildRequests(t)) {
         const parts = [
           `${FILE_HEAD.length.toString(16)}\r\n${FILE_HEAD}\r\n`,
           '1\r\na\r\n'.repeat(400_000),
           '0\r\n\r\n'
         ]
-        const sent = { path, headers: { ...headers, 'transfer-encoding': 'chunked' }, parts }
-        assert.match(await answerTo(t, site.server.port, sent), /^HTTP\/1\.1 413 /, path)
+        const rawRequest = { path, headers: { ...headers, 'transfer-encoding': 'chunked' }, parts }
+        assert.match(await postRaw(t, site.server.port, rawRequest), /^HTTP\/1\.1 413 /, path)
       }
     })
 
     test('does not cost the answer whoever sends all of it first, also on a connection that closes then', async t => {
       for (const connection of ['keep-alive', 'close']) {
-        for (const [{ path, headers }, told] of await requests(t)) {
-          const said = { ...headers, connection, 'content-length': String(HUNDRED_MB) }
-          const sent = { path, headers: said, parts: zeros(HUNDRED_MB) }
-          assert.match(await answerTo(t, site.server.port, sent, true), told, path)
+        for (const [{ path, headers }, message] of await buildRequests(t)) {
+          const requestHeaders = { ...headers, connection, 'content-length': String(HUNDRED_MB) }
+          const rawRequest = { path, headers: requestHeaders, parts: zeros(HUNDRED_MB) }
+          assert.match(await postRaw(t, site.server.port, rawRequest, true), message, path)
         }
       }
     })
 
     test('is refused at the field of a picture in the language of who sent it', async t => {
-      const { client, page } = await withItem(t, site.server)
-      for (const [language, told] of [
+      const { client, page } = await signedInWithItem(t, site.server)
+      for (const [language, message] of [
         ['pt', 'A fotografia tem mais de 32 MB. Escolha uma mais pequena.'],
         ['en', 'The picture is larger than 32 MB. Choose a smaller one.'],
         ['es', 'La foto tiene más de 32 MB. Elige una más pequeña.']
       ] as const) {
-        const headers = ofPerson(client, site.server.url, FILE_FORM, {
+        const headers = browserHeaders(client, site.server.url, FILE_FORM, {
           'accept-language': language,
           'content-length': String(HUNDRED_MB)
         })
-        const answer = await answerTo(t, site.server.port, { path: page, headers })
-        assert.ok(visibleText(answer).includes(told), visibleText(answer))
-        assert.match(answer, /aria-invalid="true"/)
+        const response = await postRaw(t, site.server.port, { path: page, headers })
+        assert.ok(visibleText(response).includes(message), visibleText(response))
+        assert.match(response, /aria-invalid="true"/)
       }
     })
   },

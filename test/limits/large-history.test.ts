@@ -1,28 +1,39 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { createList, deleteAccount, share, siteWithPeople, versionIn } from '../helper/users.ts'
-import { anyVersion, eventually, forEachEngine, patiently } from '../helper.ts'
+import {
+  createListViaApi,
+  deleteAccount,
+  parseVersionResponse,
+  sharedSiteWithUsers,
+  shareList
+} from '../helper/users.ts'
+import { eventually, forEachEngine, IF_MATCH_ANY, scaledTimeout } from '../helper.ts'
 
-const ITEMS = 10_000
+const ITEM_COUNT = 10_000
 /** Undos and redos of all items: about 270 MB of history. */
-const CHANGES = 40
-const HEAP = '--max-old-space-size=256'
+const CHANGE_COUNT = 40
+const HEAP_OPTION = '--max-old-space-size=256'
 
 forEachEngine('a server with a heap of 256 MB', engine => {
-  const { site, person, changesSince } = siteWithPeople(engine, { NODE_OPTIONS: HEAP, HISTORY_LIMIT_MB: '0' })
+  const { site, createTestUser, changesSince } = sharedSiteWithUsers(engine, {
+    NODE_OPTIONS: HEAP_OPTION,
+    HISTORY_LIMIT_MB: '0'
+  })
 
-  const count = async (from: string) => Number((await site.database.query(`select count(*) as n from ${from}`))[0]?.n)
+  const countRows = async (from: string) =>
+    Number((await site.database.query(`select count(*) as n from ${from}`))[0]?.n)
 
   test('reads, copies, hands over and deletes a history of 270 MB', async t => {
-    const [ana, rui] = [await person(t), await person(t)]
-    const rows = Array.from({ length: ITEMS }, (_, n) => `item ${n},${'n'.repeat(499)}`)
+    const [ana, rui] = [await createTestUser(t), await createTestUser(t)]
+    const rows = Array.from({ length: ITEM_COUNT }, (_, n) => `item ${n},${'n'.repeat(499)}`)
     const file = { raw: Buffer.from(['name,note', ...rows].join('\n')), headers: { 'content-type': 'text/csv' } }
-    const imported = await ana.program.post('/import', undefined, file)
+    const imported = await ana.apiClient.post('/import', undefined, file)
     assert.equal(imported.status, 201, imported.text.slice(0, 500))
     const list = (imported.json() as { lists: { id: string }[] }).lists[0]?.id ?? ''
-    for (const version of [2, 3]) versionIn(await ana.program.post(`/lists/${list}/changes/${version}/undo`))
+    for (const version of [2, 3])
+      parseVersionResponse(await ana.apiClient.post(`/lists/${list}/changes/${version}/undo`))
     // Further rounds would only repeat these two changes, and copying them is quicker.
-    const latest = 2 + CHANGES
+    const latest = 2 + CHANGE_COUNT
     for (let version = 5; version <= latest; version++) {
       await site.database.query(
         `insert into changes (list_id, version, account_id, change_key, digest, kind, detail, at)
@@ -33,64 +44,68 @@ forEachEngine('a server with a heap of 256 MB', engine => {
     await site.database.query(`update lists set version = ${latest} where id = ${list}`)
     const [item] = await site.database.query(`select min(id_compras) as id from compras where list_id = ${list}`)
     await site.database.query(`update compras set version = ${latest} where list_id = ${list}`)
-    await share(ana, list, rui)
+    await shareList(ana, list, rui)
 
     const base = `/listas/${list}`
     const pages = ['historico', `historico?antes=${latest}`, `historico/${latest - 4}`, `artigo/${item?.id}`]
     for (const page of pages) assert.equal((await ana.client.get(`${base}/${page}`)).status, 200, page)
     assert.equal((await ana.client.get(`${base}/artigo/2000000000`)).status, 404)
 
-    const atOnce = [
+    const concurrentRequests = [
       () => ana.client.get(`${base}/artigo/${item?.id}`),
       () => ana.client.get(`${base}/historico?antes=${latest}`),
-      () => ana.program.get(`/lists/${list}/changes?since=${latest - 1}`),
-      () => ana.program.get(`/lists/${list}/history?before=${latest}`)
+      () => ana.apiClient.get(`/lists/${list}/changes?since=${latest - 1}`),
+      () => ana.apiClient.get(`/lists/${list}/history?before=${latest}`)
     ]
-    for (const send of atOnce) {
+    for (const send of concurrentRequests) {
       const statuses = (await Promise.all(Array.from({ length: 30 }, send))).map(({ status }) => status)
       assert.ok(statuses.includes(200) && statuses.every(status => [200, 503].includes(status)), statuses.join())
     }
 
-    const history = await ana.program.get(`/lists/${list}/history?limit=100&before=${latest + 1}`)
+    const history = await ana.apiClient.get(`/lists/${list}/history?limit=100&before=${latest + 1}`)
     const { changes, next } = history.json() as { changes: { version: number; items: unknown[] }[]; next: string }
     assert.deepEqual(
       changes.map(({ version, items }) => [version, items.length]),
-      [[latest, ITEMS]]
+      [[latest, ITEM_COUNT]]
     )
     assert.ok(next.endsWith(`before=${latest}`), next)
-    const since = await changesSince(ana.program, 1, list)
-    assert.deepEqual([since.full, since.items.length], [true, ITEMS])
+    const since = await changesSince(ana.apiClient, 1, list)
+    assert.deepEqual([since.full, since.items.length], [true, ITEM_COUNT])
 
-    const copy = await fetch(`${site.server.url}/conta/copia.json`, {
+    const dataExport = await fetch(`${site.server.url}/conta/copia.json`, {
       headers: { cookie: [...ana.client.cookies].map(pair => pair.join('=')).join('; ') }
     })
     let [bytes, end] = [0, '']
-    for await (const chunk of copy.body ?? []) {
+    for await (const chunk of dataExport.body ?? []) {
       bytes += chunk.length
       end = (end + Buffer.from(chunk.slice(-3)).toString()).slice(-3)
     }
     assert.deepEqual([bytes > 250e6, end], [true, ']}\n'])
 
-    const withinMs = Number(patiently(120_000))
+    const timeoutMs = Number(scaledTimeout(120_000))
     await deleteAccount(ana)
-    await eventually(async () => assert.equal(await count(`clientes where id_cliente = ${ana.id}`), 0), { withinMs })
-    assert.equal(await count(`changes where list_id = ${list}`), latest + 2, 'the heir has all of the history')
+    await eventually(async () => assert.equal(await countRows(`clientes where id_cliente = ${ana.id}`), 0), {
+      timeoutMs
+    })
+    assert.equal(await countRows(`changes where list_id = ${list}`), latest + 2, 'the heir has all of the history')
     await deleteAccount(rui)
-    await eventually(async () => assert.equal(await count(`clientes where id_cliente = ${rui.id}`), 0), { withinMs })
-    assert.equal(await count(`changes where list_id = ${list}`), 0)
+    await eventually(async () => assert.equal(await countRows(`clientes where id_cliente = ${rui.id}`), 0), {
+      timeoutMs
+    })
+    assert.equal(await countRows(`changes where list_id = ${list}`), 0)
   })
 
   test('deletes and restores a list that undos have filled beyond the limit of items', async t => {
-    const ana = await person(t)
-    const list = await createList(ana)
+    const ana = await createTestUser(t)
+    const list = await createListViaApi(ana)
     for (let part = 0; part < 20; part++) {
       const rows = Array.from({ length: 1000 }, (_, n) => `(${ana.id}, ${list}, 'item ${part} ${n}', 1, '')`)
       await site.database.query(
         `insert into compras (id_cliente, list_id, tipo, quantidade, local) values ${rows.join()}`
       )
     }
-    versionIn(await ana.program.delete(`/lists/${list}`, anyVersion))
-    versionIn(await ana.program.post(`/lists/${list}/restore`))
-    assert.equal(await count(`compras where list_id = ${list}`), 20_000)
+    parseVersionResponse(await ana.apiClient.delete(`/lists/${list}`, IF_MATCH_ANY))
+    parseVersionResponse(await ana.apiClient.post(`/lists/${list}/restore`))
+    assert.equal(await countRows(`compras where list_id = ${list}`), 20_000)
   })
 })

@@ -2,9 +2,17 @@ import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import net from 'node:net'
 import { test } from 'node:test'
-import { Client, eventually, forEachEngine, freshDatabase, request, startServer, type TestServer } from '../helper.ts'
+import {
+  Client,
+  createTestDatabase,
+  eventually,
+  forEachEngine,
+  request,
+  startServer,
+  type TestServer
+} from '../helper.ts'
 
-interface Line {
+interface LogLine {
   status?: number
   code?: string
   /** What it counts, instead of telling of one. */
@@ -12,26 +20,31 @@ interface Line {
   more?: number
 }
 
-const TIMES = 400
+const REQUEST_COUNT = 400
 
 /** What is in the log of refusals that begin so, as in `404 not_found`. */
-const linesOf = ({ logs }: TestServer, refusal: string): Line[] =>
+const findLogLines = ({ logs }: TestServer, prefix: string): LogLine[] =>
   logs
     .filter(line => line.startsWith('{'))
-    .map(line => JSON.parse(line) as Line)
-    .filter(({ status, code, kind = `${status} ${code}` }) => kind.startsWith(refusal))
+    .map(line => JSON.parse(line) as LogLine)
+    .filter(({ status, code, kind = `${status} ${code}` }) => kind.startsWith(prefix))
 
-const countedIn = (lines: Line[]) => lines.reduce((sum, { more }) => sum + (more ?? 1), 0)
+const countEvents = (lines: LogLine[]) => lines.reduce((sum, { more }) => sum + (more ?? 1), 0)
 
 /** What a stranger sends as many of as they like. */
-const refused: Record<string, (server: TestServer) => Promise<number | string>> = {
+const badRequests: Record<string, (server: TestServer) => Promise<number | string>> = {
   'a body that is too large': async ({ url }) =>
-    (await request(`${url}/login`, { method: 'POST', headers: FORM, body: 'x'.repeat(70_000) })).status,
+    (await request(`${url}/login`, { method: 'POST', headers: FORM_HEADERS, body: 'x'.repeat(70_000) })).status,
   'a form without a token': async ({ url }) =>
-    (await request(`${url}/login`, { method: 'POST', headers: FORM, body: 'email=a' })).status,
+    (await request(`${url}/login`, { method: 'POST', headers: FORM_HEADERS, body: 'email=a' })).status,
   "another site's form": async ({ url }) =>
-    (await request(`${url}/login`, { method: 'POST', headers: { ...FORM, origin: 'https://evil.test' }, body: 'a=b' }))
-      .status,
+    (
+      await request(`${url}/login`, {
+        method: 'POST',
+        headers: { ...FORM_HEADERS, origin: 'https://evil.test' },
+        body: 'a=b'
+      })
+    ).status,
   'JSON that is none': async ({ url }) =>
     (await request(`${url}/login`, { method: 'POST', headers: { 'content-type': 'application/json' }, body: '{' }))
       .status,
@@ -46,51 +59,53 @@ const refused: Record<string, (server: TestServer) => Promise<number | string>> 
   'no HTTP': ({ port }) => sendRaw(port, 'EHLO mail.example\r\n\r\n'),
   'metrics without their token': async ({ url }) => (await request(`${url}/metrics`)).status
 }
-const FORM = { 'content-type': 'application/x-www-form-urlencoded' }
+const FORM_HEADERS = { 'content-type': 'application/x-www-form-urlencoded' }
 
 async function sendRaw(port: number, text: string): Promise<string> {
   const socket = net.connect(port, '127.0.0.1')
-  let heard = ''
+  let received = ''
   socket.on('data', chunk => {
-    heard += chunk
+    received += chunk
   })
   socket.on('error', () => {})
   socket.write(text)
   await once(socket, 'close')
-  return heard.slice(0, 12)
+  return received.slice(0, 12)
 }
 
 forEachEngine(
   'a flood of',
   engine => {
-    for (const [what, send] of Object.entries(refused)) {
-      test(`${what} is a line, and a count of them a second`, async t => {
-        const { env } = await freshDatabase(t, engine)
+    for (const [title, send] of Object.entries(badRequests)) {
+      test(`${title} is a line, and a count of them a second`, async t => {
+        const { env } = await createTestDatabase(t, engine)
         const server = await startServer(t, { ...env, METRICS_TOKEN: 'a-token-of-many-letters' })
-        const begin = performance.now()
-        let answered = 0
+        const startedAt = performance.now()
+        let responseCount = 0
         const sender = async () => {
-          for (let n = 0; n < TIMES / 10; n++) {
+          for (let n = 0; n < REQUEST_COUNT / 10; n++) {
             const status = await send(server)
-            if (status !== '') answered++
+            if (status !== '') responseCount++
             assert.ok(!/^(2|5|HTTP\/1.1 [25])/.test(String(status)), `answered ${status}`)
           }
         }
         await Promise.all(Array.from({ length: 10 }, sender))
-        const lines = () => linesOf(server, '4')
-        await eventually(() => assert.equal(countedIn(lines()), TIMES, 'each is in a line, or counted in one'))
-        const seconds = (performance.now() - begin) / 1000
+        const lines = () => findLogLines(server, '4')
+        await eventually(() =>
+          assert.equal(countEvents(lines()), REQUEST_COUNT, 'each is in a line, or counted in one')
+        )
+        const seconds = (performance.now() - startedAt) / 1000
         assert.ok(lines().length <= seconds + 2, `${lines().length} lines in ${seconds} s`)
         assert.equal(lines()[0]?.more, undefined, 'the first is written whole')
         assert.ok(!server.logs.join('\n').includes('    at '), 'no stack')
-        assert.ok(answered > 0)
+        assert.ok(responseCount > 0)
       })
     }
 
     test('logins while there is too much to do has no stack in the log', async t => {
-      const { env } = await freshDatabase(t, engine)
+      const { env } = await createTestDatabase(t, engine)
       const server = await startServer(t, env)
-      const begin = performance.now()
+      const startedAt = performance.now()
       // All forms are opened first, so that the logins arrive together and overflow the queue.
       const clients = Array.from({ length: 300 }, () => new Client(t, server))
       await Promise.all(clients.map(client => client.get('/login')))
@@ -99,33 +114,33 @@ forEachEngine(
       )
       const busy = replies.filter(({ status }) => status === 503).length
       assert.ok(busy > 0, 'there was not too much to do')
-      const lines = () => linesOf(server, '503 busy')
-      await eventually(() => assert.equal(countedIn(lines()), busy))
-      assert.ok(lines().length <= (performance.now() - begin) / 1000 + 2, JSON.stringify(lines()))
+      const lines = () => findLogLines(server, '503 busy')
+      await eventually(() => assert.equal(countEvents(lines()), busy))
+      assert.ok(lines().length <= (performance.now() - startedAt) / 1000 + 2, JSON.stringify(lines()))
       assert.ok(!server.logs.some(line => line.includes('"stack"')))
     })
 
     test('logins that have to wait is one event, and then counted, with the address in each line', async t => {
-      const { env } = await freshDatabase(t, engine)
+      const { env } = await createTestDatabase(t, engine)
       const server = await startServer(t, { ...env, LOGIN_LIMIT: '1' })
       const client = new Client(t, server)
       const guess = { email: 'nobody@example.org', password: 'not the one' }
       assert.equal((await client.tryLogin(guess)).status, 401)
-      const begin = performance.now()
+      const startedAt = performance.now()
       for (let n = 0; n < 10; n++) assert.equal((await client.post('/login', guess)).status, 429)
       const events = () => server.logs.filter(line => line.includes('login.throttled') && line.includes(client.address))
-      await eventually(() => assert.equal(countedIn(events().map(line => JSON.parse(line))), 10))
-      assert.ok(events().length <= (performance.now() - begin) / 1000 + 2, `${events().length} lines`)
+      await eventually(() => assert.equal(countEvents(events().map(line => JSON.parse(line))), 10))
+      assert.ok(events().length <= (performance.now() - startedAt) / 1000 + 2, `${events().length} lines`)
     })
 
     test('one kind hides no other, and what was counted is told at the end', async t => {
-      const { env } = await freshDatabase(t, engine)
+      const { env } = await createTestDatabase(t, engine)
       const server = await startServer(t, env)
       for (let n = 0; n < 20; n++) await request(`${server.url}/nowhere`)
-      await request(`${server.url}/login`, { method: 'POST', headers: FORM, body: 'email=a' })
+      await request(`${server.url}/login`, { method: 'POST', headers: FORM_HEADERS, body: 'email=a' })
       await server.stop()
-      assert.equal(countedIn(linesOf(server, '403')), 1)
-      assert.equal(countedIn(linesOf(server, '404')), 20)
+      assert.equal(countEvents(findLogLines(server, '403')), 1)
+      assert.equal(countEvents(findLogLines(server, '404')), 20)
     })
   },
   ['sqlite']

@@ -1,38 +1,38 @@
 import assert from 'node:assert/strict'
 import { before, describe, test } from 'node:test'
-import { hashLanes } from '../../src/config/config.ts'
-import { translator } from '../../src/i18n/index.ts'
+import { PASSWORD_HASH_CONCURRENCY } from '../../src/config/config.ts'
+import { getTranslatorForLanguage } from '../../src/i18n/index.ts'
 import { createRandom } from '../helper/seed.ts'
 import {
   type Account,
   Client,
+  createTestDatabase,
   eventually,
   forEachEngine,
-  freshDatabase,
   newAccount,
-  type Reply,
   signedIn,
   startServer,
   suiteScope,
   type TestDatabase,
+  type TestResponse,
   type TestServer,
   visibleText
 } from '../helper.ts'
 
-const FREE = 5
-const t = translator('pt')
+const FREE_ATTEMPTS = 5
+const t = getTranslatorForLanguage('pt')
 const random = createRandom('throttle')
 const randomIndex = (length: number) => Math.floor(random() * length)
 
 /** What tells one refusal from another, but for how long to wait: all that a guesser learns. */
-function likeness({ status, text, headers }: Reply, email: string): string {
+function fingerprint({ status, text, headers }: TestResponse, email: string): string {
   const words = visibleText(text)
     .replaceAll(email, '…')
     .replace(/\d+ (minutos?|segundos?)( e )?|web-\d+/g, 'n')
   return JSON.stringify([status, Object.keys(headers).sort(), words])
 }
 
-const countOf = (replies: Reply[], ...statuses: number[]) =>
+const countStatuses = (replies: TestResponse[], ...statuses: number[]) =>
   replies.filter(({ status }) => statuses.includes(status)).length
 
 forEachEngine('guesses that come together', engine => {
@@ -41,87 +41,98 @@ forEachEngine('guesses that come together', engine => {
   let servers: TestServer[]
 
   before(async () => {
-    database = await freshDatabase(scope, engine)
+    database = await createTestDatabase(scope, engine)
     servers = await Promise.all([startServer(scope, database.env), startServer(scope, database.env)])
   })
 
   /** Browsers of strangers at the login, half of them at each server. */
-  const strangers = (scope: Parameters<typeof signedIn>[0], count: number) =>
+  const openLoginPages = (scope: Parameters<typeof signedIn>[0], count: number) =>
     Promise.all(
-      Array.from({ length: count }, async (_, at) => {
-        const client = new Client(scope, servers[at % servers.length] as TestServer)
+      Array.from({ length: count }, async (_, index) => {
+        const client = new Client(scope, servers[index % servers.length] as TestServer)
         await client.get('/login')
         return client
       })
     )
 
   test('are not more than five, right and wrong ones together, at two servers, however many failed before', async scope => {
-    const seen = new Set<string>()
-    for (let round = 0; round < FREE; round++) {
+    const fingerprints = new Set<string>()
+    for (let round = 0; round < FREE_ATTEMPTS; round++) {
       const { account } = await signedIn(scope, servers[0] as TestServer)
       // All rounds but the first begin with failures there, up to one less than are free.
       const earlier = round
-      const [first] = await strangers(scope, 1)
+      const [first] = await openLoginPages(scope, 1)
       for (let failure = 0; failure < earlier; failure++) {
         assert.equal((await first?.tryLogin({ ...account, password: 'an earlier guess' }))?.status, 401)
       }
-      const guessers = await strangers(scope, 30)
-      const right = randomIndex(guessers.length)
+      const guessers = await openLoginPages(scope, 30)
+      const correctIndex = randomIndex(guessers.length)
       const replies = await Promise.all(
-        guessers.map((client, at) =>
+        guessers.map((client, index) =>
           client.post('/login', {
             email: account.email,
-            password: at === right ? account.password : `guess ${round} ${at}`
+            password: index === correctIndex ? account.password : `guess ${round} ${index}`
           })
         )
       )
-      const failed = countOf(replies, 401)
-      assert.ok(failed <= FREE - earlier, `${failed} of ${replies.length} failed after ${earlier} earlier ones`)
-      assert.equal(countOf(replies, 401, 303, 429), replies.length, String(replies.map(({ status }) => status)))
+      const failed = countStatuses(replies, 401)
+      assert.ok(
+        failed <= FREE_ATTEMPTS - earlier,
+        `${failed} of ${replies.length} failed after ${earlier} earlier ones`
+      )
+      assert.equal(countStatuses(replies, 401, 303, 429), replies.length, String(replies.map(({ status }) => status)))
       // The right one came to its turn, or was refused as all the others.
-      assert.ok([303, 429].includes(replies[right]?.status ?? 0), `the right one got ${replies[right]?.status}`)
+      assert.ok(
+        [303, 429].includes(replies[correctIndex]?.status ?? 0),
+        `the right one got ${replies[correctIndex]?.status}`
+      )
       for (const reply of replies) {
         if (reply.status !== 429) continue
         assert.ok(Number(reply.headers['retry-after']) > 0)
-        seen.add(likeness(reply, account.email))
+        fingerprints.add(fingerprint(reply, account.email))
       }
     }
-    assert.equal(seen.size, 1, 'what is throttled tells nothing of the password')
+    assert.equal(fingerprints.size, 1, 'what is throttled tells nothing of the password')
   })
 
   test('that are all right are all let in', async scope => {
     const { account } = await signedIn(scope, servers[0] as TestServer)
-    const replies = await Promise.all((await strangers(scope, 12)).map(client => client.post('/login', { ...account })))
-    assert.equal(countOf(replies, 303), 12, String(replies.map(({ status }) => status)))
+    const replies = await Promise.all(
+      (await openLoginPages(scope, 12)).map(client => client.post('/login', { ...account }))
+    )
+    assert.equal(countStatuses(replies, 303), 12, String(replies.map(({ status }) => status)))
   })
 
   test('at the current password are not more than five, whatever they ask for', async scope => {
     for (let round = 1; round <= 4; round++) {
       const client = await signedIn(scope, servers[0] as TestServer)
       const thieves = await Promise.all(
-        Array.from({ length: 16 }, async (_, at) => {
-          const thief = new Client(scope, servers[at % servers.length] as TestServer)
+        Array.from({ length: 16 }, async (_, index) => {
+          const thief = new Client(scope, servers[index % servers.length] as TestServer)
           for (const [name, value] of client.cookies) thief.cookies.set(name, value)
           await thief.get('/conta')
           return thief
         })
       )
-      const right = randomIndex(thieves.length)
+      const correctIndex = randomIndex(thieves.length)
       const next = `outra frase ${round} bem comprida`
       const replies = await Promise.all(
-        thieves.map((thief, at) => {
-          const password = at === right ? client.account.password : `guess ${at}`
-          if (at % 4 === 3) return thief.post('/conta/sessoes', { password })
+        thieves.map((thief, index) => {
+          const password = index === correctIndex ? client.account.password : `guess ${index}`
+          if (index % 4 === 3) return thief.post('/conta/sessoes', { password })
           return thief.post('/conta/password', { password, new_password: next, new_password_again: next })
         })
       )
       // Whom the right one signed out is sent to the login, and learns nothing there.
-      const wrong = countOf(replies, 400)
-      assert.ok(wrong <= FREE, `${wrong} were told that they are wrong`)
+      const wrongPasswordCount = countStatuses(replies, 400)
+      assert.ok(wrongPasswordCount <= FREE_ATTEMPTS, `${wrongPasswordCount} were told that they are wrong`)
       for (const reply of replies.filter(({ status }) => status === 429)) {
         assert.ok(visibleText(reply.text).includes('demasiadas tentativas falhadas'), 'why is said, in either form')
       }
-      assert.ok([303, 429].includes(replies[right]?.status ?? 0), `the right one got ${replies[right]?.status}`)
+      assert.ok(
+        [303, 429].includes(replies[correctIndex]?.status ?? 0),
+        `the right one got ${replies[correctIndex]?.status}`
+      )
     }
   })
 })
@@ -133,15 +144,15 @@ forEachEngine('the login throttle', engine => {
   let other: TestServer
 
   before(async () => {
-    database = await freshDatabase(scope, engine)
+    database = await createTestDatabase(scope, engine)
     ;[server, other] = await Promise.all([startServer(scope, database.env), startServer(scope, database.env)])
   })
 
   const lockOut = async (scope: Parameters<typeof signedIn>[0], email: string) => {
-    const stranger = new Client(scope, server)
-    for (let failure = 1; failure <= FREE + 1; failure++) await stranger.tryLogin({ email, password: 'guess' })
-    assert.equal((await stranger.tryLogin({ email, password: 'guess' })).status, 429)
-    return stranger
+    const attacker = new Client(scope, server)
+    for (let failure = 1; failure <= FREE_ATTEMPTS + 1; failure++) await attacker.tryLogin({ email, password: 'guess' })
+    assert.equal((await attacker.tryLogin({ email, password: 'guess' })).status, 429)
+    return attacker
   }
 
   test('a stranger who fails on an account does not lock out the browsers that were there before', async scope => {
@@ -163,7 +174,7 @@ forEachEngine('the login throttle', engine => {
     const phone = new Client(scope, server)
     await phone.login(owner.account)
     await owner.logout()
-    for (let failure = 1; failure <= FREE; failure++) {
+    for (let failure = 1; failure <= FREE_ATTEMPTS; failure++) {
       assert.equal((await owner.tryLogin({ ...owner.account, password: 'guess' })).status, 401)
       owner.moveTo(failure % 2 ? other : server)
     }
@@ -175,31 +186,31 @@ forEachEngine('the login throttle', engine => {
 
   test('such a proof is worth nothing for another account, changed, or made up', async scope => {
     const owner = await signedIn(scope, server)
-    const stranger = await signedIn(scope, server)
-    await stranger.logout()
+    const attacker = await signedIn(scope, server)
+    await attacker.logout()
     await lockOut(scope, owner.account.email)
-    const proof = stranger.cookies.get('carrinho_known') ?? ''
-    assert.ok(proof.length > 40, 'who signed up is known')
-    const [ownId, strangersId] = await Promise.all(
-      [owner, stranger].map(async ({ account }) => {
+    const deviceToken = attacker.cookies.get('carrinho_known') ?? ''
+    assert.ok(deviceToken.length > 40, 'who signed up is known')
+    const [ownerId, attackerId] = await Promise.all(
+      [owner, attacker].map(async ({ account }) => {
         const [row] = await database.query(`select id_cliente from clientes where email = '${account.email}'`)
         return String(row?.id_cliente)
       })
     )
     const flash = owner.cookies.get('carrinho_flash') ?? ''
     for (const forged of [
-      proof,
-      proof.replace(`${strangersId}.`, `${ownId}.`),
-      proof.split('~')[0] ?? '',
-      proof.slice(0, -1),
-      `${ownId}.${'a'.repeat(22)}.${'b'.repeat(22)}~${proof.split('~')[1]}`,
+      deviceToken,
+      deviceToken.replace(`${attackerId}.`, `${ownerId}.`),
+      deviceToken.split('~')[0] ?? '',
+      deviceToken.slice(0, -1),
+      `${ownerId}.${'a'.repeat(22)}.${'b'.repeat(22)}~${deviceToken.split('~')[1]}`,
       flash,
       '%00%ff%zz',
       '~',
       '!'.repeat(3000)
     ]) {
-      stranger.cookies.set('carrinho_known', forged)
-      assert.equal((await stranger.tryLogin(owner.account)).status, 429, forged.slice(0, 40))
+      attacker.cookies.set('carrinho_known', forged)
+      assert.equal((await attacker.tryLogin(owner.account)).status, 429, forged.slice(0, 40))
     }
   })
 
@@ -216,10 +227,10 @@ forEachEngine('the login throttle', engine => {
     assert.equal((await owner.post('/conta/password', form)).status, 303)
     for (const client of [thief, second]) client.cookies.delete('carrinho_session')
     const guesses = []
-    for (let at = 0; at < 2 * FREE; at++) {
-      guesses.push((await (at % 2 ? thief : second).tryLogin({ ...account, password: `guess ${at}` })).status)
+    for (let index = 0; index < 2 * FREE_ATTEMPTS; index++) {
+      guesses.push((await (index % 2 ? thief : second).tryLogin({ ...account, password: `guess ${index}` })).status)
     }
-    assert.deepEqual(guesses, [...Array(FREE).fill(401), ...Array(FREE).fill(429)])
+    assert.deepEqual(guesses, [...Array(FREE_ATTEMPTS).fill(401), ...Array(FREE_ATTEMPTS).fill(429)])
     await owner.logout()
     await owner.login({ ...account, password })
   })
@@ -234,8 +245,9 @@ forEachEngine('the login throttle', engine => {
       return (await client.post('/login', { email: newAccount().email, password: 'guess' }, headers)).status
     }
     // An address that failed as often as it may, in all the ways that it can be written.
-    const fail = async (id: string, count: number) => {
-      for (let at = 0; at < count; at++) assert.equal(await guess(id.replace('N', (at + 1).toString(16))), 401)
+    const fail = async (addressPattern: string, count: number) => {
+      for (let index = 0; index < count; index++)
+        assert.equal(await guess(addressPattern.replace('N', (index + 1).toString(16))), 401)
     }
     const net = '5eed'
     await fail(`2001:db8:${net}:1::N`, LIMIT)
@@ -272,7 +284,7 @@ forEachEngine('signing up', engine => {
   let servers: [TestServer, TestServer]
 
   before(async () => {
-    database = await freshDatabase(scope, engine)
+    database = await createTestDatabase(scope, engine)
     const env = { ...database.env, SIGNUP_LIMIT: String(LIMIT) }
     servers = await Promise.all([startServer(scope, env), startServer(scope, env)])
   })
@@ -280,10 +292,10 @@ forEachEngine('signing up', engine => {
   const signUpFrom = async (
     scope: Parameters<typeof signedIn>[0],
     address: string,
-    at: number,
+    index: number,
     account = newAccount()
   ) => {
-    const client = new Client(scope, servers[at % 2] as TestServer)
+    const client = new Client(scope, servers[index % 2] as TestServer)
     const headers = { 'x-forwarded-for': address }
     await client.get('/signup', headers)
     return client.post('/signup', { ...account }, headers)
@@ -291,18 +303,18 @@ forEachEngine('signing up', engine => {
 
   test('an address that makes many accounts has to wait, at every server, and others do not', async scope => {
     const { account } = await signedIn(scope, servers[0])
-    const address = (at: number) => `2001:db8:77:1::${at.toString(16)}`
-    for (let at = 1; at <= LIMIT; at++)
-      assert.equal((await signUpFrom(scope, address(at), at)).status, 303, `the ${at}th`)
-    for (const at of [100, 101]) {
-      const typed = newAccount()
-      const reply = await signUpFrom(scope, address(at), at, typed)
+    const address = (index: number) => `2001:db8:77:1::${index.toString(16)}`
+    for (let index = 1; index <= LIMIT; index++)
+      assert.equal((await signUpFrom(scope, address(index), index)).status, 303, `the ${index}th`)
+    for (const index of [100, 101]) {
+      const newUser = newAccount()
+      const reply = await signUpFrom(scope, address(index), index, newUser)
       assert.equal(reply.status, 429)
       assert.ok(Number(reply.headers['retry-after']) > 0 && Number(reply.headers['retry-after']) <= 900)
-      const said = t('signup.throttled', { wait: '' }).split('.')[0] ?? '-'
-      assert.ok(visibleText(reply.text).includes(said))
-      assert.ok(reply.text.includes(typed.email), 'what was typed is kept')
-      assert.ok(!reply.text.includes(typed.password))
+      const message = t('signup.throttled', { wait: '' }).split('.')[0] ?? '-'
+      assert.ok(visibleText(reply.text).includes(message))
+      assert.ok(reply.text.includes(newUser.email), 'what was typed is kept')
+      assert.ok(!reply.text.includes(newUser.password))
     }
     assert.equal((await signUpFrom(scope, '2001:db8:77:2::1', 0)).status, 303)
     const client = new Client(scope, servers[0])
@@ -314,50 +326,52 @@ forEachEngine('signing up', engine => {
   test('does not say without limit which e-mails have an account, and then answers alike for all', async scope => {
     const { account } = await signedIn(scope, servers[0])
     const statuses = []
-    for (let at = 0; at < 6; at++)
-      statuses.push((await signUpFrom(scope, '198.51.100.9', at, { ...newAccount(), email: account.email })).status)
+    for (let index = 0; index < 6; index++)
+      statuses.push((await signUpFrom(scope, '198.51.100.9', index, { ...newAccount(), email: account.email })).status)
     assert.deepEqual(statuses, [400, 400, 400, 400, 429, 429], 'a fifth of the limit')
-    const free = newAccount()
-    const likenesses = await Promise.all(
-      [account.email, free.email].map(async email =>
-        likeness(await signUpFrom(scope, '198.51.100.9', 0, { ...free, email }), email)
+    const unusedAccount = newAccount()
+    const responseFingerprints = await Promise.all(
+      [account.email, unusedAccount.email].map(async email =>
+        fingerprint(await signUpFrom(scope, '198.51.100.9', 0, { ...unusedAccount, email }), email)
       )
     )
-    assert.equal(likenesses[0], likenesses[1])
-    const [row] = await database.query(`select count(*) as n from clientes where email = '${free.email}'`)
+    assert.equal(responseFingerprints[0], responseFingerprints[1])
+    const [row] = await database.query(`select count(*) as n from clientes where email = '${unusedAccount.email}'`)
     assert.equal(Number(row?.n), 0)
   })
 
   test('many at once from one address are not many more than the limit', async scope => {
-    const replies = await Promise.all(Array.from({ length: 40 }, (_, at) => signUpFrom(scope, '198.51.100.77', at)))
+    const replies = await Promise.all(
+      Array.from({ length: 40 }, (_, index) => signUpFrom(scope, '198.51.100.77', index))
+    )
     // On a machine with much else to do the last ones in the queue are told that there is too much to do.
-    assert.equal(countOf(replies, 303, 429, 503), replies.length, String(replies.map(({ status }) => status)))
+    assert.equal(countStatuses(replies, 303, 429, 503), replies.length, String(replies.map(({ status }) => status)))
     while (replies.at(-1)?.status !== 429) {
       assert.ok(replies.length < 100, 'it was never told to wait')
       replies.push(await signUpFrom(scope, '198.51.100.77', replies.length))
     }
-    const made = countOf(replies, 303)
+    const created = countStatuses(replies, 303)
     // Each server may be at a few at the moment when the last that is free is used.
-    assert.ok(made >= LIMIT && made <= LIMIT + 2 * (hashLanes + 1), `${made} were made`)
+    assert.ok(created >= LIMIT && created <= LIMIT + 2 * (PASSWORD_HASH_CONCURRENCY + 1), `${created} were made`)
   })
 })
 
 describe('a crowd that signs up', () => {
   /** More than the 200 that may wait for the password hasher. */
-  const CROWD = 210
+  const SIGNUP_COUNT = 210
   /** How long a request may wait for the hasher before it gets 503. */
   const QUEUE_TIMEOUT_MS = 6000
 
   test('does not make logins wait behind its queue', async scope => {
-    const database = await freshDatabase(scope, 'sqlite')
+    const database = await createTestDatabase(scope, 'sqlite')
     const server = await startServer(scope, database.env)
-    const people = await Promise.all(Array.from({ length: 6 }, () => signedIn(scope, server)))
+    const clients = await Promise.all(Array.from({ length: 6 }, () => signedIn(scope, server)))
     const statuses = new Set<number>()
-    let isOver = false
+    let isStopped = false
     let sent = 0
     let signedUp = 0
-    const crowd = Array.from({ length: CROWD }, async () => {
-      while (!isOver) {
+    const signupLoops = Array.from({ length: SIGNUP_COUNT }, async () => {
+      while (!isStopped) {
         const client = new Client(scope, server)
         await client.get('/signup')
         sent++
@@ -375,7 +389,7 @@ describe('a crowd that signs up', () => {
         const [signedUpBefore, startedAt] = [signedUp, performance.now()]
         const { status } = await client.post('/login', { email, password })
         const overtaken = signedUp - signedUpBefore
-        assert.ok(overtaken < CROWD / 2, `a login waited for ${overtaken} sign-ups`)
+        assert.ok(overtaken < SIGNUP_COUNT / 2, `a login waited for ${overtaken} sign-ups`)
         if (status === 303) return overtaken
         assert.equal(status, 503)
         assert.ok(performance.now() - startedAt >= QUEUE_TIMEOUT_MS, 'a login was rejected because the queue was full')
@@ -383,14 +397,14 @@ describe('a crowd that signs up', () => {
       assert.fail('a login never got its turn')
     }
     try {
-      await eventually(() => assert.ok(sent >= CROWD && signedUp > 0, 'the crowd is signing up'))
+      await eventually(() => assert.ok(sent >= SIGNUP_COUNT && signedUp > 0, 'the crowd is signing up'))
       for (let round = 0; round < 4; round++) {
-        const overtaken = await Promise.all(people.map(({ account }) => logIn(account)))
+        const overtaken = await Promise.all(clients.map(({ account }) => logIn(account)))
         scope.diagnostic(`sign-ups that finished during each login: ${overtaken}`)
       }
     } finally {
-      isOver = true
-      await Promise.all(crowd)
+      isStopped = true
+      await Promise.all(signupLoops)
     }
     assert.deepEqual(
       [...statuses].filter(status => status !== 503),

@@ -1,24 +1,24 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import {
-  additionForm,
-  assertKept,
+  addItemForm,
+  assertFormPreserved,
   type Client,
   findInput,
   forEachEngine,
   type Item,
-  type Reply,
   sharedSite,
   signedIn,
   startServer,
   type TestDatabase,
+  type TestResponse,
   visibleText
 } from '../helper.ts'
 
-const MOST = 10_000
-const json = { accept: 'application/json' }
+const ITEM_LIMIT = 10_000
+const acceptJson = { accept: 'application/json' }
 
-interface ListAnswer {
+interface ListResponse {
   items: Item[]
   server: string
   databaseNode: string
@@ -26,7 +26,7 @@ interface ListAnswer {
 }
 
 /** Numbers from 1 to n as rows, in each database's own way. */
-const numbers = {
+const seriesSql = {
   sqlite: (n: number) =>
     `(with recursive r(i) as (select 1 union all select i + 1 from r where i < ${n}) select i from r) as numbers`,
   mariadb: (n: number) => `(select seq as i from seq_1_to_${n}) as numbers`,
@@ -35,29 +35,29 @@ const numbers = {
 
 /** Puts items on the list of whoever has this e-mail, as an import would. */
 async function fillList(database: TestDatabase, email: string, count: number, type = "'item'"): Promise<void> {
-  const place = database.engine === 'postgres' ? '$1' : '?'
+  const placeholder = database.engine === 'postgres' ? '$1' : '?'
   await database.query(
     `insert into compras (id_cliente, tipo, quantidade, local)
-     select (select id_cliente from clientes where email = ${place}), ${type}, 1, 'Mercado' from ${numbers[database.engine](count)}`,
+     select (select id_cliente from clientes where email = ${placeholder}), ${type}, 1, 'Mercado' from ${seriesSql[database.engine](count)}`,
     [email]
   )
 }
 
 async function countItems(database: TestDatabase, email: string): Promise<number> {
-  const place = database.engine === 'postgres' ? '$1' : '?'
+  const placeholder = database.engine === 'postgres' ? '$1' : '?'
   const [row] = await database.query(
-    `select count(*) as n from compras where id_cliente = (select id_cliente from clientes where email = ${place})`,
+    `select count(*) as n from compras where id_cliente = (select id_cliente from clientes where email = ${placeholder})`,
     [email]
   )
   return Number(row?.n)
 }
 
-const formOf = (client: Client, operation: string) => ({
-  ...additionForm(client, { tipo: `Laranjas ${operation}` }),
+const buildAddForm = (client: Client, operation: string) => ({
+  ...addItemForm(client, { tipo: `Laranjas ${operation}` }),
   operation
 })
 
-function assertRefused(reply: Reply): void {
+function assertListFull(reply: TestResponse): void {
   assert.equal(reply.status, 409)
   const { error, fields } = reply.json() as { error: string; fields: Record<string, string> }
   assert.equal(error, 'list_full')
@@ -70,51 +70,51 @@ forEachEngine('a long list', engine => {
   test('that is full says so at the field, keeps what was typed, and takes it under the same key once there is room', async t => {
     const { database, server } = site
     const client = await signedIn(t, server)
-    await fillList(database, client.account.email, MOST - 1)
-    const last = formOf(client, 'the-last')
-    assert.equal((await client.postRaw('/carrinho/', last, json)).status, 201)
-    const again = await client.postRaw('/carrinho/', last, json)
-    assert.equal(again.status, 200, 'it is on the list')
-    assert.equal((again.json() as { status: string }).status, 'already')
+    await fillList(database, client.account.email, ITEM_LIMIT - 1)
+    const last = buildAddForm(client, 'the-last')
+    assert.equal((await client.postRaw('/carrinho/', last, acceptJson)).status, 201)
+    const replay = await client.postRaw('/carrinho/', last, acceptJson)
+    assert.equal(replay.status, 200, 'it is on the list')
+    assert.equal((replay.json() as { status: string }).status, 'already')
 
-    const form = formOf(client, 'one-too-many')
+    const form = buildAddForm(client, 'one-too-many')
     const page = await client.postRaw('/carrinho/', form, { 'accept-language': 'en' })
     assert.equal(page.status, 409)
     assert.match(visibleText(page.text), /its limit of 10.?000 items/)
     assert.equal(findInput(page.text, 'product_type')?.['aria-invalid'], 'true')
-    assertKept(client, form)
-    assertRefused(await client.postRaw('/carrinho/', form, json))
+    assertFormPreserved(client, form)
+    assertListFull(await client.postRaw('/carrinho/', form, acceptJson))
     const { operation, ...keyless } = form
-    assertRefused(await client.postRaw('/carrinho/', keyless, json))
-    const reused = await client.postRaw('/carrinho/', { ...form, operation: 'the-last' }, json)
+    assertListFull(await client.postRaw('/carrinho/', keyless, acceptJson))
+    const reused = await client.postRaw('/carrinho/', { ...form, operation: 'the-last' }, acceptJson)
     assert.equal((reused.json() as { error: string }).error, 'operation_reused')
 
     const [, id] = /data-item="(\d+)"/.exec((await client.get('/carrinho/')).text) ?? []
     await client.postJson('/apagar_artigo', { id })
-    assert.equal((await client.postRaw('/carrinho/', form, json)).status, 201, operation)
-    assert.equal(await countItems(database, client.account.email), MOST)
+    assert.equal((await client.postRaw('/carrinho/', form, acceptJson)).status, 201, operation)
+    assert.equal(await countItems(database, client.account.email), ITEM_LIMIT)
   })
 
   test('is sent to programs whole up to 10,000 items, and has a link to the rest', async t => {
     const { database, server } = site
     const client = await signedIn(t, server)
     const { email } = client.account
-    const readFrom = async (path: string) => (await client.getJson(path)).json() as ListAnswer
+    const readFrom = async (path: string) => (await client.getJson(path)).json() as ListResponse
     assert.deepEqual((await readFrom('/carrinho/')).items, [])
     for (const count of [1, 499, 1, 499, 1, 9000]) {
       await fillList(database, email, count)
       const { items, next, ...rest } = await readFrom('/carrinho/')
       const total = await countItems(database, email)
-      assert.equal(items.length, Math.min(total, MOST), `${total} items`)
-      assert.equal(next === null, total <= MOST)
+      assert.equal(items.length, Math.min(total, ITEM_LIMIT), `${total} items`)
+      assert.equal(next === null, total <= ITEM_LIMIT)
       assert.equal(rest.server, server.name)
       assert.ok(rest.databaseNode)
     }
     await fillList(database, email, 12_345)
     const ids: number[] = []
     for (let path: string | null = '/carrinho/'; path !== null; ) {
-      const { items, next }: ListAnswer = await readFrom(path)
-      assert.ok(items.length > 0 && items.length <= MOST)
+      const { items, next }: ListResponse = await readFrom(path)
+      assert.ok(items.length > 0 && items.length <= ITEM_LIMIT)
       ids.push(...items.map(item => Number(item.id)))
       path = next
     }
@@ -124,7 +124,7 @@ forEachEngine('a long list', engine => {
       [...new Set(ids)].sort((a, b) => b - a),
       'each once, the newest first'
     )
-    assertRefused(await client.postRaw('/carrinho/', formOf(client, 'more'), json))
+    assertListFull(await client.postRaw('/carrinho/', buildAddForm(client, 'more'), acceptJson))
   })
 })
 
@@ -148,7 +148,7 @@ forEachEngine('ten programs that read 20,000 long items at once', engine => {
         for (let path: string | null = '/carrinho/'; path !== null; ) {
           const reply = await reader.getJson(path)
           assert.equal(reply.status, 200)
-          const { items, next } = reply.json() as ListAnswer
+          const { items, next } = reply.json() as ListResponse
           count += items.length
           path = next
         }

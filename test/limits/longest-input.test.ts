@@ -24,7 +24,7 @@ async function measureAllocatedMb(send: () => Promise<void>): Promise<number> {
 test('the longest worst-case input causes no server error and allocates at most 50 MB, in any field, parameter or header', async t => {
   const costly: string[] = []
   let largest = { mb: 0, label: '' }
-  const places = await forEachLongestInput(t, async (label, prepare) => {
+  const inputCount = await forEachLongestInput(t, async (label, prepare) => {
     let mb = Number.POSITIVE_INFINITY
     for (let count = 0; count < MAX_MEASUREMENTS && mb > MAX_MB; count++) {
       mb = Math.min(mb, await measureAllocatedMb(await prepare()))
@@ -32,6 +32,6 @@ test('the longest worst-case input causes no server error and allocates at most 
     if (mb > MAX_MB) costly.push(`${Math.round(mb)} MB for ${label}`)
     if (mb > largest.mb) largest = { mb, label }
   })
-  t.diagnostic(`${places} places; the most memory: ${Math.round(largest.mb)} MB for ${largest.label}`)
+  t.diagnostic(`${inputCount} places; the most memory: ${Math.round(largest.mb)} MB for ${largest.label}`)
   assert.deepEqual(costly, [])
 })

@@ -4,63 +4,67 @@ import { join } from 'node:path'
 import { test } from 'node:test'
 import sharp from 'sharp'
 import {
-  addPhoto,
-  filesIn,
+  addPictureViaForm,
+  buildMultipartForm,
+  createPhoto,
+  findPicturePaths,
   findTags,
   forEachEngine,
-  formWith,
-  hashOf,
-  ofPhone,
-  photo,
-  photosOn,
-  sendPhoto,
-  siteWithFiles,
-  visibleText,
-  withItem
+  hashPicture,
+  listPictureFiles,
+  PHONE_PHOTO_SIZE,
+  sharedSiteWithFiles,
+  signedInWithItem,
+  submitPictureForm,
+  visibleText
 } from '../helper.ts'
 
 forEachEngine(
   'what is no picture',
   engine => {
-    const { site, folder } = siteWithFiles(engine)
+    const { site, folder } = sharedSiteWithFiles(engine)
     const svg = Buffer.from(
       '<?xml version="1.0"?><svg xmlns="http://www.w3.org/2000/svg" width="9" height="9"><script>alert(1)</script></svg>'
     )
-    const plain = () => sharp({ create: { width: 9000, height: 6000, channels: 3, background: '#888' } })
+    const hugeImage = () => sharp({ create: { width: 9000, height: 6000, channels: 3, background: '#888' } })
     const cases: [string, () => Promise<Buffer>, RegExp, number?][] = [
       ['nothing', async () => Buffer.alloc(0), /Escolha uma fotografia/],
       ['SVG under any name', async () => svg, /Use JPEG, PNG ou WebP/],
       ['AVIF', async () => Buffer.from('\0\0\0\x1cftypavif\0\0\0\0avifmif1', 'latin1'), /Use JPEG, PNG ou WebP/],
       ['HEIC', async () => Buffer.from('\0\0\0\x18ftypheic\0\0\0\0mif1heic', 'latin1'), /HEIC/],
-      ['half a picture', async () => (await photo(ofPhone)).subarray(0, 9000), /estragada/],
+      ['half a picture', async () => (await createPhoto(PHONE_PHOTO_SIZE)).subarray(0, 9000), /estragada/],
       [
         'a beginning of one, then SVG',
         async () => Buffer.concat([Buffer.from('\xff\xd8\xff', 'latin1'), svg]),
         /estragada/
       ],
-      ['54 million pixels in 200 KB', async () => plain().png().toBuffer(), /50 milhões/],
-      ['a header that promises a million by a million', bomb, /50 milhões|estragada/],
+      ['54 million pixels in 200 KB', async () => hugeImage().png().toBuffer(), /50 milhões/],
+      ['a header that promises a million by a million', buildPixelBomb, /50 milhões|estragada/],
       [
         'more than 32 MB',
-        async () => Buffer.concat([await photo(ofPhone), Buffer.alloc(32 << 20)]),
+        async () => Buffer.concat([await createPhoto(PHONE_PHOTO_SIZE), Buffer.alloc(32 << 20)]),
         /mais de 32 MB/,
         413
       ]
     ]
-    for (const [title, make, told, status = 400] of cases) {
+    for (const [title, buildBytes, message, status = 400] of cases) {
       test(`${title}: is refused at the field, and nothing is kept`, async t => {
-        const { client, id, page } = await withItem(t, site.server)
-        const reply = await sendPhoto(client, id, { bytes: await make(), name: 'foto.jpg', type: 'image/jpeg' })
+        const { client, id, page } = await signedInWithItem(t, site.server)
+        const reply = await submitPictureForm(client, id, {
+          bytes: await buildBytes(),
+          name: 'foto.jpg',
+          type: 'image/jpeg'
+        })
         assert.equal(reply.status, status)
-        assert.match(reply.text, told)
+        assert.match(reply.text, message)
         assert.match(reply.text, /aria-invalid="true"/)
         // At the field and above it: no browser fills a field for files again.
-        const again = reply.text.split(
+        const hintParts = reply.text.split(
           '<span class="choose-again">O navegador não guardou a fotografia: escolha-a outra vez.'
         )
-        assert.equal(again.length - 1, title === 'nothing' ? 0 : 2)
-        assert.deepEqual(photosOn((await client.get(page)).text), [])
-        assert.deepEqual(await filesIn(folder), [])
+        assert.equal(hintParts.length - 1, title === 'nothing' ? 0 : 2)
+        assert.deepEqual(findPicturePaths((await client.get(page)).text), [])
+        assert.deepEqual(await listPictureFiles(folder), [])
       })
     }
   },
@@ -70,34 +74,38 @@ forEachEngine(
 forEachEngine(
   'odd ways to send a picture',
   engine => {
-    const { site, folder } = siteWithFiles(engine)
+    const { site, folder } = sharedSiteWithFiles(engine)
 
     test('a polyglot is kept as the picture alone', async t => {
-      const { client, id, page } = await withItem(t, site.server)
+      const { client, id, page } = await signedInWithItem(t, site.server)
       const tail = Buffer.from('<script>alert(document.cookie)</script>')
-      await addPhoto(client, id, { bytes: Buffer.concat([await photo(), tail]), name: 'x.html', type: 'text/html' })
-      const [path = ''] = photosOn((await client.get(page)).text)
-      const kept = await client.get(path)
-      assert.equal(kept.headers['content-type'], 'image/jpeg')
-      assert.ok(!kept.body.includes('<script>'))
+      await addPictureViaForm(client, id, {
+        bytes: Buffer.concat([await createPhoto(), tail]),
+        name: 'x.html',
+        type: 'text/html'
+      })
+      const [path = ''] = findPicturePaths((await client.get(page)).text)
+      const stored = await client.get(path)
+      assert.equal(stored.headers['content-type'], 'image/jpeg')
+      assert.ok(!stored.body.includes('<script>'))
     })
 
     test('a file that the disk gives back otherwise is not shown, nor does it stop the others; sent again it is whole', async t => {
-      const { client, id, page } = await withItem(t, site.server)
-      const sent = [await photo(), await photo()] as const
-      for (const one of sent) await addPhoto(client, id, one)
-      const [bad = '', good = ''] = photosOn((await client.get(page)).text)
+      const { client, id, page } = await signedInWithItem(t, site.server)
+      const jpegs = [await createPhoto(), await createPhoto()] as const
+      for (const jpeg of jpegs) await addPictureViaForm(client, id, jpeg)
+      const [bad = '', good = ''] = findPicturePaths((await client.get(page)).text)
       const hash = bad.slice(-64)
       await writeFile(join(folder, hash.slice(0, 2), hash), 'something else')
       assert.equal((await client.get(bad)).status, 404)
       assert.equal((await client.get(good)).status, 200)
-      await addPhoto(client, id, sent[0])
-      assert.equal(hashOf((await client.get(bad)).body), hash)
+      await addPictureViaForm(client, id, jpegs[0])
+      assert.equal(hashPicture((await client.get(bad)).body), hash)
     })
 
     test('whose form expired, or who was signed out meanwhile, comes back to the page, which says to choose it again', async t => {
-      const { client, page } = await withItem(t, site.server)
-      const { type, body } = formWith({ csrf_token: 'old', operation: 'k' }, [{ bytes: await photo() }])
+      const { client, page } = await signedInWithItem(t, site.server)
+      const { type, body } = buildMultipartForm({ csrf_token: 'old', operation: 'k' }, [{ bytes: await createPhoto() }])
       const send = () => client.send('POST', page, { headers: { 'content-type': type }, body })
       const expired = await send()
       assert.equal(expired.status, 403)
@@ -105,9 +113,9 @@ forEachEngine(
         findTags(expired.text, 'a').some(({ href }) => href === `${page}?escolher=1`),
         visibleText(expired.text)
       )
-      const told = /O navegador não guardou a fotografia: escolha-a outra vez/
-      assert.match(visibleText((await client.get(`${page}?escolher=1`)).text), told)
-      assert.doesNotMatch(visibleText((await client.get(page)).text), told)
+      const message = /O navegador não guardou a fotografia: escolha-a outra vez/
+      assert.match(visibleText((await client.get(`${page}?escolher=1`)).text), message)
+      assert.doesNotMatch(visibleText((await client.get(page)).text), message)
       await client.logout()
       const { location } = (await send()).headers
       const next = new URL(String(location), site.server.url).searchParams.get('next')
@@ -115,35 +123,35 @@ forEachEngine(
     })
 
     test('a file’s name leads nowhere', async t => {
-      const { client, id, page } = await withItem(t, site.server)
+      const { client, id, page } = await signedInWithItem(t, site.server)
       for (const name of ['../../../../tmp/owned.jpg', '/etc/cron.d/x', 'C:\\x', 'a\0b', '']) {
-        const reply = await sendPhoto(client, id, { bytes: await photo(), name })
+        const reply = await submitPictureForm(client, id, { bytes: await createPhoto(), name })
         assert.ok([303, 400].includes(reply.status), `${name}: ${reply.status}`)
-        for (const path of photosOn((await client.get(page)).text)) {
+        for (const path of findPicturePaths((await client.get(page)).text)) {
           await client.post(`${page}/apagar`, { hash: path.slice(-64), operation: name })
         }
       }
-      for (const name of await filesIn(folder)) assert.match(name, /^[0-9a-f]{64}$/)
+      for (const name of await listPictureFiles(folder)) assert.match(name, /^[0-9a-f]{64}$/)
     })
 
     test('a form that is cut off, has two files, strange fields or no boundary is refused whole', async t => {
-      const { client, page } = await withItem(t, site.server)
+      const { client, page } = await signedInWithItem(t, site.server)
       await client.get(page)
       const fields = { csrf_token: client.csrf() ?? '', operation: 'k' }
-      const bytes = await photo()
-      const whole = formWith(fields, [{ bytes }])
-      const before = await filesIn(folder)
-      const many = Object.fromEntries(Array.from({ length: 30 }, (_, n) => [`x${n}`, 'y']))
+      const bytes = await createPhoto()
+      const validForm = buildMultipartForm(fields, [{ bytes }])
+      const before = await listPictureFiles(folder)
+      const extraFields = Object.fromEntries(Array.from({ length: 30 }, (_, n) => [`x${n}`, 'y']))
       const send = ({ type, body }: { type: string; body: Buffer }) =>
         client.send('POST', page, { headers: { 'content-type': type }, body })
       for (const form of [
-        { ...whole, body: whole.body.subarray(0, whole.body.length - 60) },
-        { ...whole, body: whole.body.subarray(0, 300) },
-        { ...whole, type: 'multipart/form-data' },
-        { ...whole, type: 'multipart/form-data; boundary=other' },
-        formWith(fields, [{ bytes }, { bytes, field: 'outra' }]),
-        formWith({ ...fields, ...many }, [{ bytes }]),
-        formWith({ ...fields, x: 'y'.repeat(5000) }, [{ bytes }])
+        { ...validForm, body: validForm.body.subarray(0, validForm.body.length - 60) },
+        { ...validForm, body: validForm.body.subarray(0, 300) },
+        { ...validForm, type: 'multipart/form-data' },
+        { ...validForm, type: 'multipart/form-data; boundary=other' },
+        buildMultipartForm(fields, [{ bytes }, { bytes, field: 'outra' }]),
+        buildMultipartForm({ ...fields, ...extraFields }, [{ bytes }]),
+        buildMultipartForm({ ...fields, x: 'y'.repeat(5000) }, [{ bytes }])
       ]) {
         const reply = await send(form)
         assert.ok(reply.status === 400 || reply.status === 403, `${form.type}: ${reply.status}`)
@@ -157,15 +165,15 @@ forEachEngine(
         ).status,
         400
       )
-      assert.deepEqual(await filesIn(folder), before)
-      assert.deepEqual(photosOn((await client.get(page)).text), [])
+      assert.deepEqual(await listPictureFiles(folder), before)
+      assert.deepEqual(findPicturePaths((await client.get(page)).text), [])
     })
 
     test('no other route takes a form with files', async t => {
-      const { client } = await withItem(t, site.server)
+      const { client } = await signedInWithItem(t, site.server)
       await client.get('/carrinho/')
-      const { type, body } = formWith({ csrf_token: client.csrf() ?? '', product_type: 'x' }, [
-        { bytes: await photo() }
+      const { type, body } = buildMultipartForm({ csrf_token: client.csrf() ?? '', product_type: 'x' }, [
+        { bytes: await createPhoto() }
       ])
       for (const path of ['/carrinho/', '/login', '/apagar_artigo', '/conta/apagar']) {
         const reply = await client.send('POST', path, { headers: { 'content-type': type }, body })
@@ -174,18 +182,18 @@ forEachEngine(
     })
 
     test('a fourth picture is refused at the field', async t => {
-      const { client, id, page } = await withItem(t, site.server)
-      for (let n = 0; n < 3; n++) await addPhoto(client, id, await photo())
+      const { client, id, page } = await signedInWithItem(t, site.server)
+      for (let n = 0; n < 3; n++) await addPictureViaForm(client, id, await createPhoto())
       assert.doesNotMatch((await client.get(page)).text, /type="file"/)
-      const reply = await sendPhoto(client, id, await photo())
+      const reply = await submitPictureForm(client, id, await createPhoto())
       assert.equal(reply.status, 409)
       assert.match(reply.text, /já tem 3 fotografias/)
-      assert.equal(photosOn((await client.get(page)).text).length, 3)
+      assert.equal(findPicturePaths((await client.get(page)).text).length, 3)
     })
 
     test('an account has its limit', async t => {
-      const { client, id } = await withItem(t, site.server)
-      await addPhoto(client, id, await photo())
+      const { client, id } = await signedInWithItem(t, site.server)
+      await addPictureViaForm(client, id, await createPhoto())
       const [row] = await site.database.query('select max(account_id) as id from pictures')
       for (let n = 1; n < 500; n++) {
         const hash = n.toString(16).padStart(64, '0')
@@ -193,7 +201,7 @@ forEachEngine(
           `insert into pictures (account_id, hash, small_hash, bytes, width, height, added_at) values (${row?.id}, '${hash}', '${hash}', 1, 1, 1, 1)`
         )
       }
-      const reply = await sendPhoto(client, id, await photo())
+      const reply = await submitPictureForm(client, id, await createPhoto())
       assert.equal(reply.status, 409)
       assert.match(reply.text, /até 500 fotografias/)
     })
@@ -202,7 +210,7 @@ forEachEngine(
 )
 
 /** A PNG's header, and nothing behind it. */
-async function bomb(): Promise<Buffer> {
+async function buildPixelBomb(): Promise<Buffer> {
   const png = await sharp({ create: { width: 8, height: 8, channels: 3, background: '#888' } })
     .png()
     .toBuffer()

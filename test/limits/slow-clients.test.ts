@@ -2,42 +2,42 @@ import assert from 'node:assert/strict'
 import net from 'node:net'
 import { test } from 'node:test'
 import {
+  createTestDatabase,
   defer,
   eventually,
   forEachEngine,
-  freshDatabase,
-  patiently,
   type Scope,
+  scaledTimeout,
   sharedSite,
   signedIn,
   startServer,
-  tcpProxy
+  startTcpProxy
 } from '../helper.ts'
 
-const HEADERS_MS = Number(patiently(600))
-const REQUEST_MS = Number(patiently(1500))
-const READ_MS = Number(patiently(1200))
-const toSend = { CLIENT_HEADERS_MS: String(HEADERS_MS), CLIENT_REQUEST_MS: String(REQUEST_MS) }
+const HEADERS_MS = Number(scaledTimeout(600))
+const REQUEST_MS = Number(scaledTimeout(1500))
+const READ_MS = Number(scaledTimeout(1200))
+const sendTimeouts = { CLIENT_HEADERS_MS: String(HEADERS_MS), CLIENT_REQUEST_MS: String(REQUEST_MS) }
 
 interface RawClient {
   socket: net.Socket
   /** All that came so far. */
-  heard(): string
+  received(): string
   /** Milliseconds from its connection to its end. */
   ended: Promise<number>
 }
 
 function connect(t: Scope, port: number): RawClient {
   const socket = net.connect(port, '127.0.0.1')
-  const begin = performance.now()
-  let heard = ''
+  const connectedAt = performance.now()
+  let received = ''
   socket.setEncoding('utf8').on('data', chunk => {
-    heard += chunk
+    received += chunk
   })
   socket.on('error', () => {})
   defer(t, () => socket.destroy())
-  const ended = new Promise<number>(resolve => socket.once('close', () => resolve(performance.now() - begin)))
-  return { socket, heard: () => heard, ended }
+  const ended = new Promise<number>(resolve => socket.once('close', () => resolve(performance.now() - connectedAt)))
+  return { socket, received: () => received, ended }
 }
 
 /** A character each 50 ms, again and again, for as long as it is listened to. */
@@ -64,65 +64,65 @@ async function outlastClientTimeouts(t: Scope, port: number): Promise<void> {
 forEachEngine(
   'a slow client',
   engine => {
-    const site = sharedSite(engine, { ...toSend, CLIENT_READ_MS: String(READ_MS) }, startServer)
-    const slow = (t: Scope) => connect(t, site.server.port)
+    const site = sharedSite(engine, { ...sendTimeouts, CLIENT_READ_MS: String(READ_MS) }, startServer)
+    const connectClient = (t: Scope) => connect(t, site.server.port)
 
     test('has a limit for its headers', async t => {
-      const client = slow(t)
+      const client = connectClient(t)
       client.socket.write('GET / HTTP/1.1\r\nhost: x\r\n')
       trickle(client, 'a: b\r\n')
       assert.ok((await client.ended) >= HEADERS_MS)
-      assert.match(client.heard(), /^HTTP\/1\.1 408 /)
-      assert.match(client.heard(), new RegExp(`x-served-by: ${site.server.name}\r\n`))
-      assert.match(client.heard(), /x-request-id: \S+\r\n/)
+      assert.match(client.received(), /^HTTP\/1\.1 408 /)
+      assert.match(client.received(), new RegExp(`x-served-by: ${site.server.name}\r\n`))
+      assert.match(client.received(), /x-request-id: \S+\r\n/)
     })
 
     test('has a limit for all of its request', async t => {
       const client = sendSlowBody(t, site.server.port)
       assert.ok((await client.ended) >= REQUEST_MS)
-      assert.match(client.heard(), /HTTP\/1\.1 408 /)
+      assert.match(client.received(), /HTTP\/1\.1 408 /)
     })
 
     test('has these limits in later requests of a connection, too', async t => {
-      const client = slow(t)
+      const client = connectClient(t)
       client.socket.write('GET /health/live HTTP/1.1\r\nhost: x\r\n\r\n')
-      await eventually(() => assert.match(client.heard(), /^HTTP\/1\.1 200 /))
+      await eventually(() => assert.match(client.received(), /^HTTP\/1\.1 200 /))
       client.socket.write('GET /health/live HTTP/1.1\r\n')
       trickle(client, 'a: b\r\n')
       await client.ended
-      assert.match(client.heard(), /HTTP\/1\.1 408 /)
+      assert.match(client.received(), /HTTP\/1\.1 408 /)
     })
 
     test('that says nothing at all is told nothing: a browser would take it for the answer to come', async t => {
-      const client = slow(t)
+      const client = connectClient(t)
       assert.ok((await client.ended) >= HEADERS_MS)
-      assert.equal(client.heard(), '')
+      assert.equal(client.received(), '')
     })
 
     test('may keep its connection for longer', async t => {
-      const client = slow(t)
+      const client = connectClient(t)
       const get = 'GET /health/live HTTP/1.1\r\nhost: x\r\n\r\n'
       client.socket.write(get)
-      await eventually(() => assert.match(client.heard(), /^HTTP\/1\.1 200 /))
+      await eventually(() => assert.match(client.received(), /^HTTP\/1\.1 200 /))
       await outlastClientTimeouts(t, site.server.port)
       client.socket.write(get)
-      await eventually(() => assert.equal(client.heard().match(/HTTP\/1\.1 200 /g)?.length, 2))
+      await eventually(() => assert.equal(client.received().match(/HTTP\/1\.1 200 /g)?.length, 2))
     })
 
     test('that reads nothing of what it asked for is given up', async t => {
-      const client = slow(t)
+      const client = connectClient(t)
       client.socket.pause()
       // Much more than fits between the two.
       client.socket.write('GET /metrics HTTP/1.1\r\nhost: x\r\n\r\n'.repeat(5000))
-      let isOver = false
+      let isClosed = false
       void client.ended.then(() => {
-        isOver = true
+        isClosed = true
       })
       await eventually(() => {
         // Who does not read learns by writing that nobody is there any more.
         if (client.socket.writable) client.socket.write('x')
         const { destroyed, bytesWritten } = client.socket
-        assert.ok(isOver, `not cut off: ${JSON.stringify({ destroyed, bytesWritten })}`)
+        assert.ok(isClosed, `not cut off: ${JSON.stringify({ destroyed, bytesWritten })}`)
       })
     })
   },
@@ -133,17 +133,22 @@ forEachEngine(
   'a client that was quick',
   engine => {
     test('is waited with for its database, longer than it may itself take', async t => {
-      const database = await freshDatabase(t, engine)
-      const proxy = await tcpProxy(t, Number(new URL(database.url as string).port))
+      const database = await createTestDatabase(t, engine)
+      const proxy = await startTcpProxy(t, Number(new URL(database.url as string).port))
       for (const TRUST_PROXY of ['', '127.0.0.1']) {
-        const patient = { DB_CONNECT_MS: '60000', DB_STATEMENT_MS: '60000', DB_REQUEST_MS: '60000' }
-        const server = await startServer(t, { ...database.envThrough(proxy.port), ...patient, ...toSend, TRUST_PROXY })
+        const longTimeouts = { DB_CONNECT_MS: '60000', DB_STATEMENT_MS: '60000', DB_REQUEST_MS: '60000' }
+        const server = await startServer(t, {
+          ...database.envWithPort(proxy.port),
+          ...longTimeouts,
+          ...sendTimeouts,
+          TRUST_PROXY
+        })
         const client = await signedIn(t, server)
         proxy.freeze()
-        const answer = client.get('/carrinho/')
+        const response = client.get('/carrinho/')
         await outlastClientTimeouts(t, server.port)
         await proxy.restore()
-        assert.equal((await answer).status, 200)
+        assert.equal((await response).status, 200)
       }
     })
   },

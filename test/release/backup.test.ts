@@ -4,69 +4,69 @@ import { join } from 'node:path'
 import { describe, test } from 'node:test'
 import {
   assertAddedOnce,
+  backUpAndRestore,
   Client,
-  cli,
+  createTempFolder,
+  createTestDatabase,
   type Env,
-  firstReleasesForm,
   forEachEngine,
-  freshDatabase,
+  legacyAddForm,
   request,
-  restoredBackup,
+  runCli,
   signedIn,
   skipWithoutBackup,
-  startServer,
-  tempFolder
+  startServer
 } from '../helper.ts'
 
-const modeOf = (file: string) => statSync(file).mode & 0o777
+const getMode = (file: string) => statSync(file).mode & 0o777
 const dataDir = ({ env }: { env: Env }) => String(env.DATA_DIR)
 
 /** A server on this file alone, in a folder of its own, as after a restore. */
-async function serveCopyOf(t: Parameters<typeof tempFolder>[0], file: string) {
-  const folder = await tempFolder(t)
+async function serveCopy(t: Parameters<typeof createTempFolder>[0], file: string) {
+  const folder = await createTempFolder(t)
   copyFileSync(file, join(folder, 'carrinho.db'))
   return startServer(t, { DATA_DIR: folder })
 }
 
 describe('the embedded database', () => {
   test('is one whole file after an orderly stop, of a server and of a command', async t => {
-    const database = await freshDatabase(t, 'sqlite')
+    const database = await createTestDatabase(t, 'sqlite')
     const server = await startServer(t, database.env)
     const client = await signedIn(t, server)
     for (let n = 1; n <= 5; n++) await client.addItem({ tipo: `item ${n}` })
     assert.equal(await server.stop(), 0)
 
-    const restored = await serveCopyOf(t, join(dataDir(database), 'carrinho.db'))
-    const again = new Client(t, restored)
-    await again.login(client.account)
-    assert.equal((await again.items()).length, 5)
+    const restored = await serveCopy(t, join(dataDir(database), 'carrinho.db'))
+    const restoredClient = new Client(t, restored)
+    await restoredClient.login(client.account)
+    assert.equal((await restoredClient.items()).length, 5)
 
-    const added = await cli(
+    const added = await runCli(
       ['user', 'add', 'rui@x.pt', '--name', 'Rui', '--password-stdin'],
       database.env,
       'uma palavra comprida'
     )
     assert.equal(added.code, 0, added.stderr)
-    const second = await serveCopyOf(t, join(dataDir(database), 'carrinho.db'))
+    const second = await serveCopy(t, join(dataDir(database), 'carrinho.db'))
     await new Client(t, second).login({ email: 'rui@x.pt', password: 'uma palavra comprida' })
   })
 
   test('is whole in a file after the last of two servers has stopped', async t => {
-    const database = await freshDatabase(t, 'sqlite')
-    const [one, two] = [await startServer(t, database.env), await startServer(t, database.env)]
-    const client = await signedIn(t, one)
+    const database = await createTestDatabase(t, 'sqlite')
+    const [firstServer, secondServer] = [await startServer(t, database.env), await startServer(t, database.env)]
+    const client = await signedIn(t, firstServer)
     await client.addItem({ tipo: 'by the first' })
-    assert.equal(await one.stop(), 0)
-    client.moveTo(two)
+    assert.equal(await firstServer.stop(), 0)
+    client.moveTo(secondServer)
     await client.addItem({ tipo: 'by the second' })
-    assert.equal(await two.stop(), 0)
-    const again = new Client(t, await serveCopyOf(t, join(dataDir(database), 'carrinho.db')))
-    await again.login(client.account)
-    assert.equal((await again.items()).length, 2)
+    assert.equal(await secondServer.stop(), 0)
+    const restoredClient = new Client(t, await serveCopy(t, join(dataDir(database), 'carrinho.db')))
+    await restoredClient.login(client.account)
+    assert.equal((await restoredClient.items()).length, 2)
   })
 
   test('is readable for its owner alone, in whatever folder, with all that stands beside it', async t => {
-    const folder = await tempFolder(t)
+    const folder = await createTempFolder(t)
     chmodSync(folder, 0o777)
     const umask = process.umask(0)
     t.after(() => process.umask(umask))
@@ -75,89 +75,90 @@ describe('the embedded database', () => {
     await client.addItem()
     const files = readdirSync(folder)
     assert.ok(files.includes('carrinho.db-wal'), `${files}`)
-    for (const name of files) assert.equal(modeOf(join(folder, name)), 0o600, name)
+    for (const name of files) assert.equal(getMode(join(folder, name)), 0o600, name)
   })
 
   test('of an older release is made so, after a crash, too', async t => {
-    const folder = await tempFolder(t)
-    const old = await startServer(t, { DATA_DIR: folder })
-    const client = await signedIn(t, old)
-    await old.kill()
+    const folder = await createTempFolder(t)
+    const crashed = await startServer(t, { DATA_DIR: folder })
+    const client = await signedIn(t, crashed)
+    await crashed.kill()
     const files = readdirSync(folder)
     for (const name of files) chmodSync(join(folder, name), 0o644)
     const server = await startServer(t, { DATA_DIR: folder })
     client.moveTo(server)
     await client.addItem()
     for (const name of files.filter(name => name.startsWith('carrinho.db'))) {
-      assert.equal(modeOf(join(folder, name)), 0o600, name)
+      assert.equal(getMode(join(folder, name)), 0o600, name)
     }
   })
 })
 
 describe('carrinho backup', () => {
   test('writes a whole and private copy while the database is written to', async t => {
-    const database = await freshDatabase(t, 'sqlite')
+    const database = await createTestDatabase(t, 'sqlite')
     const server = await startServer(t, database.env)
     const client = await signedIn(t, server)
     await client.addItem({ tipo: 'before' })
-    const folder = await tempFolder(t)
+    const folder = await createTempFolder(t)
     const file = join(folder, 'copy.db')
-    let isOver = false
+    let isBackupDone = false
     const names = new Set(['before'])
     const writing = (async () => {
-      for (let n = 0; !isOver; n++) {
+      for (let n = 0; !isBackupDone; n++) {
         assert.equal((await client.addItem({ tipo: `meanwhile ${n}` })).status, 303)
         names.add(`meanwhile ${n}`)
       }
     })()
     const umask = process.umask(0)
-    const made = await cli(['backup', file], database.env)
+    const backup = await runCli(['backup', file], database.env)
     process.umask(umask)
-    isOver = true
+    isBackupDone = true
     await writing
-    assert.equal(made.code, 0, made.stderr)
-    assert.match(made.stdout, /1 account/)
-    assert.equal(modeOf(file), 0o600)
+    assert.equal(backup.code, 0, backup.stderr)
+    assert.match(backup.stdout, /1 account/)
+    assert.equal(getMode(file), 0o600)
     assert.deepEqual(readdirSync(folder), ['copy.db'], 'nothing else is left there')
 
-    const restored = await serveCopyOf(t, file)
-    const again = new Client(t, restored)
-    await again.login(client.account)
-    const found = (await again.items()).map(item => item.tipo)
-    assert.ok(found.includes('before'))
-    for (const name of found) assert.ok(names.has(name), name)
-    assert.equal(new Set(found).size, found.length)
-    assert.equal((await again.addItem({ tipo: 'after' })).status, 303)
+    const restored = await serveCopy(t, file)
+    const restoredClient = new Client(t, restored)
+    await restoredClient.login(client.account)
+    const restoredNames = (await restoredClient.items()).map(item => item.tipo)
+    assert.ok(restoredNames.includes('before'))
+    for (const name of restoredNames) assert.ok(names.has(name), name)
+    assert.equal(new Set(restoredNames).size, restoredNames.length)
+    assert.equal((await restoredClient.addItem({ tipo: 'after' })).status, 303)
     assert.equal((await client.items()).length, names.size, 'the database goes on as before')
   })
 
   test('never touches what is there, and makes nothing where it cannot', async t => {
-    const database = await freshDatabase(t, 'sqlite')
+    const database = await createTestDatabase(t, 'sqlite')
     const server = await startServer(t, database.env)
     await signedIn(t, server)
-    const folder = await tempFolder(t)
-    const taken = join(folder, 'taken')
-    writeFileSync(taken, 'something of value')
-    const refused = await cli(['backup', taken], database.env)
-    assert.equal(refused.code, 1)
-    assert.match(refused.stderr, /exists already/)
-    assert.equal(readFileSync(taken, 'utf8'), 'something of value')
-    const itself = await cli(['backup', join(dataDir(database), 'carrinho.db')], database.env)
-    assert.equal(itself.code, 1)
-    const nowhere = await cli(['backup', join(folder, 'no', 'such', 'folder.db')], database.env)
-    assert.equal(nowhere.code, 1)
-    for (const { stderr } of [refused, itself, nowhere]) assert.equal(stderr.trim().split('\n').length, 1, stderr)
+    const folder = await createTempFolder(t)
+    const existingFile = join(folder, 'taken')
+    writeFileSync(existingFile, 'something of value')
+    const ontoExisting = await runCli(['backup', existingFile], database.env)
+    assert.equal(ontoExisting.code, 1)
+    assert.match(ontoExisting.stderr, /exists already/)
+    assert.equal(readFileSync(existingFile, 'utf8'), 'something of value')
+    const ontoDatabase = await runCli(['backup', join(dataDir(database), 'carrinho.db')], database.env)
+    assert.equal(ontoDatabase.code, 1)
+    const intoMissingFolder = await runCli(['backup', join(folder, 'no', 'such', 'folder.db')], database.env)
+    assert.equal(intoMissingFolder.code, 1)
+    for (const { stderr } of [ontoExisting, ontoDatabase, intoMissingFolder])
+      assert.equal(stderr.trim().split('\n').length, 1, stderr)
     assert.deepEqual(readdirSync(folder), ['taken'])
     assert.equal((await request(`${server.url}/health/ready`)).status, 200)
   })
 
   test('does not take an empty folder for a database', async t => {
-    const folder = await tempFolder(t)
-    const { code, stderr } = await cli(['backup', join(folder, 'copy.db')], { DATA_DIR: join(folder, 'data') })
+    const folder = await createTempFolder(t)
+    const { code, stderr } = await runCli(['backup', join(folder, 'copy.db')], { DATA_DIR: join(folder, 'data') })
     assert.equal(code, 2)
     assert.match(stderr, /^DATA_DIR: there is no database/)
     assert.deepEqual(readdirSync(folder), [])
-    assert.ok((await cli(['backup'], { DATA_DIR: folder })).code !== 0, 'it needs a file')
+    assert.ok((await runCli(['backup'], { DATA_DIR: folder })).code !== 0, 'it needs a file')
   })
 })
 
@@ -167,17 +168,17 @@ forEachEngine(
     const skip = skipWithoutBackup(engine) ?? false
 
     test('has every account, item and session; and writing goes on where it was', { skip }, async t => {
-      const database = await freshDatabase(t, engine)
+      const database = await createTestDatabase(t, engine)
       const server = await startServer(t, database.env)
       const client = await signedIn(t, server)
       const added = ['🥖 baguete', 'Maçãs', '\\ "; \'--', 'מלפפון']
       for (const tipo of added) assert.equal((await client.addItem({ tipo })).status, 303)
       await client.get('/carrinho/')
-      const form = firstReleasesForm(client, { tipo: 'Ovos' })
+      const form = legacyAddForm(client, { tipo: 'Ovos' })
       assert.equal((await client.postRaw('/carrinho/', form)).status, 303)
 
-      const restored = await restoredBackup(t, database)
-      const migrated = await cli(['migrate'], restored.env)
+      const restored = await backUpAndRestore(t, database)
+      const migrated = await runCli(['migrate'], restored.env)
       assert.equal(migrated.code, 0, migrated.stderr)
       assert.doesNotMatch(migrated.stdout, /applied|adopted/, 'the schema came with it')
 
@@ -194,14 +195,14 @@ forEachEngine(
       assertAddedOnce(items, 5)
       await client.get('/carrinho/')
       assert.equal((await client.addItem({ tipo: 'after' })).status, 303)
-      const someone = await signedIn(t, { url: client.url })
-      assert.equal((await someone.addItem()).status, 303)
+      const newUser = await signedIn(t, { url: client.url })
+      assert.equal((await newUser.addItem()).status, 303)
     })
 
     test('is what carrinho backup tells to make, as it cannot', async t => {
-      const { env } = await freshDatabase(t, engine, { migrate: false })
-      const folder = await tempFolder(t)
-      const { code, stderr } = await cli(['backup', join(folder, 'file')], env)
+      const { env } = await createTestDatabase(t, engine, { migrate: false })
+      const folder = await createTempFolder(t)
+      const { code, stderr } = await runCli(['backup', join(folder, 'file')], env)
       assert.equal(code, 2)
       assert.ok(stderr.includes(engine === 'mariadb' ? 'mariadb-dump' : 'pg_dump'), stderr)
       assert.equal(stderr.trim().split('\n').length, 1)

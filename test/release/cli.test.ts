@@ -7,78 +7,85 @@ import type { Readable } from 'node:stream'
 import { text } from 'node:stream/consumers'
 import { test } from 'node:test'
 import {
+  buildChildEnv,
+  CLI_PATH,
   Client,
-  childEnv,
-  cli,
-  cliFile,
+  createTempFolder,
+  createTestDatabase,
   type Env,
   eventually,
   forEachEngine,
   freePort,
-  freshDatabase,
+  killOnExit,
   newAccount,
   request,
+  runCli,
   signedIn,
   skipUnlessInCi,
-  startServer,
-  tempFolder,
-  track
+  startServer
 } from '../helper.ts'
 
 const skipWithoutFull = skipUnlessInCi(existsSync('/dev/full') ? undefined : 'there is no /dev/full') ?? false
 
 /** Runs `carrinho` where what it prints reaches nobody: its reader has left, or the disk that it goes to is full. */
-async function unread(args: string[], env: Env, output: 'left' | 'full') {
-  const full = output === 'full' ? await open('/dev/full', 'w') : undefined
-  const child = track(
-    spawn(process.execPath, [cliFile, ...args], { env: childEnv(env), stdio: ['ignore', full?.fd ?? 'pipe', 'pipe'] })
+async function runWithBrokenStdout(args: string[], env: Env, output: 'left' | 'full') {
+  const devFull = output === 'full' ? await open('/dev/full', 'w') : undefined
+  const child = killOnExit(
+    spawn(process.execPath, [CLI_PATH, ...args], {
+      env: buildChildEnv(env),
+      stdio: ['ignore', devFull?.fd ?? 'pipe', 'pipe']
+    })
   )
   child.stdout?.destroy()
   const [[code], stderr] = await Promise.all([once(child, 'close'), text(child.stderr as Readable)])
-  await full?.close()
+  await devFull?.close()
   return { code, stderr }
 }
 
 forEachEngine('carrinho', engine => {
   test('user add makes an account that signs in; twice is refused', async t => {
-    const { env } = await freshDatabase(t, engine)
+    const { env } = await createTestDatabase(t, engine)
     const account = newAccount()
     const args = ['user', 'add', account.email, '--name', account.name, '--password-stdin']
-    const added = await cli(args, env, `${account.password}\n`)
+    const added = await runCli(args, env, `${account.password}\n`)
     assert.equal(added.code, 0, added.stderr)
-    const again = await cli(args, env, 'another password\n')
-    assert.equal(again.code, 1)
-    assert.ok(again.stderr.includes(account.email), again.stderr)
+    const duplicate = await runCli(args, env, 'another password\n')
+    assert.equal(duplicate.code, 1)
+    assert.ok(duplicate.stderr.includes(account.email), duplicate.stderr)
     const server = await startServer(t, env)
     await new Client(t, server).login(account)
   })
 
   test("user passwd sets a password and ends that account's sessions, and no other's", async t => {
-    const { env } = await freshDatabase(t, engine)
+    const { env } = await createTestDatabase(t, engine)
     const server = await startServer(t, env)
     const client = await signedIn(t, server)
     const other = await signedIn(t, server)
     const args = ['user', 'passwd', client.account.email, '--password-stdin']
-    const changed = await cli(args, env, 'the new password')
+    const changed = await runCli(args, env, 'the new password')
     assert.equal(changed.code, 0, changed.stderr)
     assert.equal(await client.isSignedIn(), false)
     assert.ok(await other.isSignedIn())
     assert.notEqual((await client.tryLogin(client.account)).status, 303)
     await client.login({ ...client.account, password: 'the new password' })
-    const nobody = await cli(['user', 'passwd', 'nobody@example.org', '--password-stdin'], env, 'the new password')
-    assert.equal(nobody.code, 1)
-    assert.match(nobody.stderr, /nobody@example\.org/)
+    const unknownUser = await runCli(
+      ['user', 'passwd', 'nobody@example.org', '--password-stdin'],
+      env,
+      'the new password'
+    )
+    assert.equal(unknownUser.code, 1)
+    assert.match(unknownUser.stderr, /nobody@example\.org/)
   })
 
   test('user reset-link prints a link, alone, with which a new password is set', async t => {
-    const { env } = await freshDatabase(t, engine)
+    const { env } = await createTestDatabase(t, engine)
     const server = await startServer(t, env)
     const client = await signedIn(t, server)
     const { email } = client.account
-    const made = await cli(['user', 'reset-link', email], { ...env, PUBLIC_URL: 'https://lista.example' })
-    assert.equal(made.stderr, '')
-    assert.match(made.stdout, /^https:\/\/lista\.example\/recuperar\/[\w-]{22}\n$/)
-    const { stdout, stderr } = await cli(['user', 'reset-link', email], env)
+    const withPublicUrl = await runCli(['user', 'reset-link', email], { ...env, PUBLIC_URL: 'https://lista.example' })
+    assert.equal(withPublicUrl.stderr, '')
+    assert.match(withPublicUrl.stdout, /^https:\/\/lista\.example\/recuperar\/[\w-]{22}\n$/)
+    const { stdout, stderr } = await runCli(['user', 'reset-link', email], env)
     assert.match(stdout, /^\/recuperar\/[\w-]{22}\n$/)
     assert.match(stderr, /PUBLIC_URL is not set/)
     const link = stdout.trim()
@@ -88,34 +95,34 @@ forEachEngine('carrinho', engine => {
     assert.equal((await visitor.post(link, { new_password: password, new_password_again: password })).status, 303)
     assert.equal(await client.isSignedIn(), false)
     await visitor.login({ email, password })
-    const nobody = await cli(['user', 'reset-link', 'nobody@example.org'], env)
-    assert.deepEqual([nobody.code, nobody.stdout], [1, ''])
+    const unknownUser = await runCli(['user', 'reset-link', 'nobody@example.org'], env)
+    assert.deepEqual([unknownUser.code, unknownUser.stdout], [1, ''])
   })
 
   test('status tells what the database is, and its schema', async t => {
-    const { env } = await freshDatabase(t, engine)
-    const { code, stdout, stderr } = await cli(['status'], env)
+    const { env } = await createTestDatabase(t, engine)
+    const { code, stdout, stderr } = await runCli(['status'], env)
     assert.equal(code, 0, stderr)
     for (const word of [/engine/i, /node/i, /role/i, /schema/i]) assert.match(stdout, word)
     assert.match(stdout, { sqlite: /sqlite/i, mariadb: /mariadb|mysql/i, postgres: /postgres/i }[engine])
   })
 
   test('finishes what it began where the reader of its output has left, as `head` does', async t => {
-    const { env } = await freshDatabase(t, engine, { migrate: false })
+    const { env } = await createTestDatabase(t, engine, { migrate: false })
     for (const command of ['migrate', 'status', '--help']) {
-      assert.deepEqual(await unread([command], env, 'left'), { code: 0, stderr: '' }, command)
+      assert.deepEqual(await runWithBrokenStdout([command], env, 'left'), { code: 0, stderr: '' }, command)
     }
-    assert.equal((await cli(['status'], env)).code, 0, 'all of the schema is there')
+    assert.equal((await runCli(['status'], env)).code, 0, 'all of the schema is there')
   })
 
   test('says in a line that its output is lost on a full disk', { skip: skipWithoutFull }, async t => {
-    const { env } = await freshDatabase(t, engine, { migrate: false })
+    const { env } = await createTestDatabase(t, engine, { migrate: false })
     for (const command of ['migrate', 'status']) {
-      const { code, stderr } = await unread([command], env, 'full')
+      const { code, stderr } = await runWithBrokenStdout([command], env, 'full')
       assert.equal(code, 1, stderr)
       assert.match(stderr, /^standard output cannot be written: ENOSPC[^\n]*\n$/, command)
     }
-    assert.equal((await cli(['status'], env)).code, 0, 'all of the schema is there')
+    assert.equal((await runCli(['status'], env)).code, 0, 'all of the schema is there')
   })
 })
 
@@ -123,7 +130,7 @@ forEachEngine(
   'carrinho serve',
   engine => {
     test('starts, serves and ends in order where nobody reads what it logs, from its first line on', async t => {
-      const { env } = await freshDatabase(t, engine)
+      const { env } = await createTestDatabase(t, engine)
       const server = await startServer(t, env, { waitFor: 'none' })
       server.process.stdout?.destroy()
       await eventually(async () => assert.equal((await request(`${server.url}/health/ready`)).status, 200))
@@ -139,16 +146,16 @@ forEachEngine(
   'carrinho status',
   engine => {
     test('ends with 1 when the database is unusable, and says why without a secret', async t => {
-      const { env } = await freshDatabase(t, engine, { migrate: false })
-      const old = await cli(['status'], env)
-      assert.equal(old.code, 1, 'a schema that is not there')
-      assert.match(`${old.stdout}${old.stderr}`, /migrate/)
+      const { env } = await createTestDatabase(t, engine, { migrate: false })
+      const unmigrated = await runCli(['status'], env)
+      assert.equal(unmigrated.code, 1, 'a schema that is not there')
+      assert.match(`${unmigrated.stdout}${unmigrated.stderr}`, /migrate/)
       const url = new URL(String(env.DB_HOST))
       url.port = String(await freePort())
-      const gone = await cli(['status'], { ...env, DB_HOST: url.href, DB_REQUEST_MS: '1000' })
-      assert.equal(gone.code, 1)
-      assert.ok(`${gone.stdout}${gone.stderr}`.length > 0)
-      assert.ok(!`${gone.stdout}${gone.stderr}`.includes(url.password))
+      const unreachable = await runCli(['status'], { ...env, DB_HOST: url.href, DB_REQUEST_MS: '1000' })
+      assert.equal(unreachable.code, 1)
+      assert.ok(`${unreachable.stdout}${unreachable.stderr}`.length > 0)
+      assert.ok(!`${unreachable.stdout}${unreachable.stderr}`.includes(url.password))
     })
   },
   ['mariadb', 'postgres']
@@ -158,50 +165,44 @@ forEachEngine(
   'carrinho healthcheck',
   engine => {
     test('ends with 0 while the local server is well, with 1 otherwise', async t => {
-      const { env } = await freshDatabase(t, engine)
+      const { env } = await createTestDatabase(t, engine)
       const server = await startServer(t, { ...env, DRAIN_MS: '60000' })
       const local = { PORT: String(server.port), HOST: '127.0.0.1' }
-      assert.equal((await cli(['healthcheck'], local)).code, 0)
-      assert.equal((await cli(['healthcheck', '--ready'], local)).code, 0)
-      assert.equal((await cli(['healthcheck'], { PORT: local.PORT })).code, 0, 'also where HOST is every address')
+      assert.equal((await runCli(['healthcheck'], local)).code, 0)
+      assert.equal((await runCli(['healthcheck', '--ready'], local)).code, 0)
+      assert.equal((await runCli(['healthcheck'], { PORT: local.PORT })).code, 0, 'also where HOST is every address')
       server.process.kill('SIGTERM')
       await request(`${server.url}/health/live`)
-      assert.equal((await cli(['healthcheck'], local)).code, 0, 'draining it is alive')
-      assert.equal((await cli(['healthcheck', '--ready'], local)).code, 1, 'draining it is not ready')
+      assert.equal((await runCli(['healthcheck'], local)).code, 0, 'draining it is alive')
+      assert.equal((await runCli(['healthcheck', '--ready'], local)).code, 1, 'draining it is not ready')
       await server.kill()
-      assert.equal((await cli(['healthcheck'], local)).code, 1)
+      assert.equal((await runCli(['healthcheck'], local)).code, 1)
     })
   },
   ['sqlite']
 )
 
 test('an account that cannot be is refused in a line or two', async t => {
-  const env = { DATA_DIR: await tempFolder(t) }
+  const env = { DATA_DIR: await createTempFolder(t) }
   for (const [email, password] of [
     ['not an address', 'long enough'],
     ['new@example.org', 'short'],
     ['new@example.org', '']
   ] as const) {
-    const wrong = await cli(['user', 'add', email, '--name', 'Ana', '--password-stdin'], env, `${password}\n`)
-    assert.ok(wrong.code !== 0 && wrong.code !== null, `${email} ${password}`)
-    assert.ok(wrong.stderr.trim().split('\n').length <= 3, `no stack trace: ${wrong.stderr}`)
+    const result = await runCli(['user', 'add', email, '--name', 'Ana', '--password-stdin'], env, `${password}\n`)
+    assert.ok(result.code !== 0 && result.code !== null, `${email} ${password}`)
+    assert.ok(result.stderr.trim().split('\n').length <= 3, `no stack trace: ${result.stderr}`)
   }
 })
 
 test('carrinho explains itself, and refuses what it does not know', async t => {
-  const env = { DATA_DIR: await tempFolder(t) }
-  const help = await cli(['--help'], env)
+  const env = { DATA_DIR: await createTempFolder(t) }
+  const help = await runCli(['--help'], env)
   assert.equal(help.code, 0)
   for (const command of ['serve', 'migrate', 'user', 'healthcheck', 'status']) {
     assert.match(help.stdout, new RegExp(`\\b${command}\\b`))
   }
-  for (const wrong of [
-    ['frobnicate'],
-    ['backup'],
-    ['user'],
-    ['user', 'add', 'ana@example.org'],
-    ['status', '--loud']
-  ]) {
-    assert.equal((await cli(wrong, env)).code, 2, wrong.join(' '))
+  for (const args of [['frobnicate'], ['backup'], ['user'], ['user', 'add', 'ana@example.org'], ['status', '--loud']]) {
+    assert.equal((await runCli(args, env)).code, 2, args.join(' '))
   }
 })

@@ -6,21 +6,21 @@ import { existsSync } from 'node:fs'
 import { readdir, readFile } from 'node:fs/promises'
 import { join, relative } from 'node:path'
 import { test } from 'node:test'
-import { invite, join as joinList } from '../helper/invitations.ts'
+import { createInvitationLink, joinList } from '../helper/invitations.ts'
 import {
-  additionForm,
+  addItemForm,
   Client,
-  cli,
-  earlierRelease,
+  createTempFolder,
+  createTestDatabase,
   forEachEngine,
-  freshDatabase,
-  sessionSecret,
+  installEarlierRelease,
+  runCli,
   startServer,
-  tempFolder
+  TEST_SESSION_SECRET
 } from '../helper.ts'
 import { DUMP_TIME_MS, type DumpManifest, getManifestPath, setClock, writeDump } from './dump-files.ts'
-import { releases } from './releases.ts'
-import { addUnusualNames, callApi, everythingOf, fillLists } from './sample-data.ts'
+import { EARLIER_RELEASES } from './releases.ts'
+import { addUnusualNames, callApi, createSampleLists, readAccountSnapshot } from './sample-data.ts'
 
 async function readFiles(folder: string): Promise<Record<string, string>> {
   const entries = await readdir(folder, { recursive: true, withFileTypes: true })
@@ -30,20 +30,25 @@ async function readFiles(folder: string): Promise<Record<string, string>> {
   )
 }
 
-for (const { commit, hasApi, hasSharing } of releases) {
+for (const { commit, hasApi, hasSharing } of EARLIER_RELEASES) {
   forEachEngine(`the dump of ${commit}`, engine => {
     test('is created', { skip: existsSync(getManifestPath(commit, engine)) && 'it exists' }, async t => {
-      const program = await earlierRelease(commit)
-      const database = await freshDatabase(t, engine, { migrate: false })
-      const filesDir = await tempFolder(t)
-      const env = { ...database.env, ...setClock(t, DUMP_TIME_MS), SESSION_SECRET: sessionSecret, FILES_DIR: filesDir }
+      const cliPath = await installEarlierRelease(commit)
+      const database = await createTestDatabase(t, engine, { migrate: false })
+      const filesDir = await createTempFolder(t)
+      const env = {
+        ...database.env,
+        ...setClock(t, DUMP_TIME_MS),
+        SESSION_SECRET: TEST_SESSION_SECRET,
+        FILES_DIR: filesDir
+      }
       const run = async (...args: string[]) => {
-        const { code, stdout, stderr } = await cli(args, env, '', program)
+        const { code, stdout, stderr } = await runCli(args, env, '', cliPath)
         assert.equal(code, 0, stderr)
         return stdout.trim()
       }
       await run('migrate')
-      const server = await startServer(t, env, { cli: program })
+      const server = await startServer(t, env, { cli: cliPath })
       const signUp = async (name: string, email: string) => {
         const client = new Client(t, server)
         const account = await client.signup({ name, email, password: `palavra-passe de ${name}` })
@@ -55,11 +60,11 @@ for (const { commit, hasApi, hasSharing } of releases) {
       await addUnusualNames(owner.client)
       assert.equal((await partner.client.addItem({ tipo: 'Café' })).status, 303)
       await owner.client.get('/carrinho/')
-      const sentForm = additionForm(owner.client, { tipo: 'Ovos' })
+      const sentForm = addItemForm(owner.client, { tipo: 'Ovos' })
       assert.equal((await owner.client.postRaw('/carrinho/', sentForm)).status, 303)
       const extras: Pick<DumpManifest, 'sentRequest' | 'links'> = {}
       if (owner.token) {
-        await fillLists(server, owner.token)
+        await createSampleLists(server, owner.token)
         const [path, body, key] = ['/lists/first/items', { name: 'Sal' }, 'sent-before-the-dump']
         const response = await callApi(server, owner.token, 'POST', path, body, key)
         assert.equal(response.status, 201)
@@ -67,13 +72,16 @@ for (const { commit, hasApi, hasSharing } of releases) {
       }
       if (hasSharing) {
         await joinList(owner.client, partner.client)
-        extras.links = { invitation: await invite(owner.client), guest: await invite(owner.client, { guest: '1' }) }
+        extras.links = {
+          invitation: await createInvitationLink(owner.client),
+          guest: await createInvitationLink(owner.client, { guest: '1' })
+        }
       }
 
       const describeUser = async ({ client, account, token }: typeof owner) => ({
         account,
         token,
-        responses: await everythingOf(client, token),
+        responses: await readAccountSnapshot(client, token),
         cookies: Object.fromEntries(client.cookies)
       })
       const users: DumpManifest['users'] = [await describeUser(owner), await describeUser(partner)]

@@ -4,11 +4,18 @@ import { chown } from 'node:fs/promises'
 import { join } from 'node:path'
 import { before, test } from 'node:test'
 import { promisify } from 'node:util'
-import { readDatabaseConfig } from '../../src/config/config.ts'
+import { readAdminCommandConfig } from '../../src/config/config.ts'
 import { openDialect } from '../../src/open-store.ts'
-import { rootError } from '../../src/store/errors.ts'
-import { noEvents } from '../../src/store/events.ts'
-import { type Engine, forEachEngine, type Scope, startOwnServer, suiteScope, tempFolder } from '../helper.ts'
+import { getRootCause } from '../../src/store/errors.ts'
+import { NOOP_STORE_EVENTS } from '../../src/store/events.ts'
+import {
+  createTempFolder,
+  type Engine,
+  forEachEngine,
+  type Scope,
+  startDedicatedDatabase,
+  suiteScope
+} from '../helper.ts'
 
 const run = promisify(execFile)
 
@@ -19,8 +26,8 @@ interface TlsServer {
 }
 
 /** A server of the test's own, whose certificate names these hosts; without any it has no TLS. */
-async function startWith(t: Scope, engine: Exclude<Engine, 'sqlite'>, hosts?: string): Promise<TlsServer> {
-  const folder = await tempFolder(t)
+async function startTlsServer(t: Scope, engine: Exclude<Engine, 'sqlite'>, hosts?: string): Promise<TlsServer> {
+  const folder = await createTempFolder(t)
   const [certificate, key] = [join(folder, 'server.pem'), join(folder, 'server.key')]
   if (hosts !== undefined) {
     await run('openssl', [
@@ -35,14 +42,14 @@ async function startWith(t: Scope, engine: Exclude<Engine, 'sqlite'>, hosts?: st
     mariadb: hosts === undefined ? ['--skip-ssl'] : [`--ssl-cert=${certificate}`, `--ssl-key=${key}`],
     postgres: hosts === undefined ? [] : ['ssl=on', `ssl_cert_file=${certificate}`, `ssl_key_file=${key}`]
   }[engine]
-  const url = await startOwnServer(t, engine, folder, {
+  const url = await startDedicatedDatabase(t, engine, folder, {
     options: engine === 'postgres' ? options.flatMap(setting => ['-c', setting]) : options
   })
   assert.ok(url, `no program of ${engine} on this machine`)
   return { url, certificate }
 }
 
-const ENCRYPTED = {
+const IS_ENCRYPTED_SQL = {
   mariadb: "select variable_value <> '' from information_schema.session_status where variable_name = 'Ssl_cipher'",
   postgres: 'select ssl::int from pg_stat_ssl where pid = pg_backend_pid()',
   sqlite: ''
@@ -53,13 +60,13 @@ forEachEngine(
   engine => {
     if (engine === 'sqlite') return
     const t = suiteScope()
-    let named: TlsServer
-    let addressed: TlsServer
-    let plain: TlsServer
+    let localhostServer: TlsServer
+    let ipServer: TlsServer
+    let plainServer: TlsServer
     before(async () => {
-      named = await startWith(t, engine, 'DNS:localhost,IP:127.0.0.2')
-      addressed = await startWith(t, engine, 'DNS:db.example.org,IP:127.0.0.1')
-      plain = await startWith(t, engine)
+      localhostServer = await startTlsServer(t, engine, 'DNS:localhost,IP:127.0.0.2')
+      ipServer = await startTlsServer(t, engine, 'DNS:db.example.org,IP:127.0.0.1')
+      plainServer = await startTlsServer(t, engine)
     })
 
     /** Whether a connection is encrypted; why there is none, where there is none. */
@@ -68,13 +75,13 @@ forEachEngine(
       url.hostname = host
       url.pathname = engine === 'mariadb' ? 'mysql' : 'postgres'
       url.search = query
-      const config = readDatabaseConfig({ DB_HOST: url.href, DB_CONNECT_MS: '10000' })
-      const dialect = await openDialect(config, noEvents)
+      const config = readAdminCommandConfig({ DB_HOST: url.href, DB_CONNECT_MS: '10000' })
+      const dialect = await openDialect(config, NOOP_STORE_EVENTS)
       try {
-        const [row] = await dialect.migrator.inspect(ask => ask(ENCRYPTED[engine]))
+        const [row] = await dialect.migrator.withConnection(runQuery => runQuery(IS_ENCRYPTED_SQL[engine]))
         return Number(row?.[0]) === 1
       } catch (error) {
-        return String(rootError(error))
+        return String(getRootCause(error))
       } finally {
         await dialect.close(0)
       }
@@ -82,12 +89,18 @@ forEachEngine(
 
     for (const mode of ['ssl-mode=VERIFY_IDENTITY', 'sslmode=verify-full', 'ssl=true', '']) {
       test(`goes to the host alone that the certificate names: ${mode || 'an authority and no mode'}`, async () => {
-        const by = ({ certificate }: TlsServer) => `${mode}&ssl-ca=${certificate}`
-        assert.equal(await connect(named, 'localhost', by(named)), true)
-        assert.equal(await connect(addressed, '127.0.0.1', by(addressed)), true)
-        assert.match(String(await connect(named, '127.0.0.1', by(named))), /127\.0\.0\.1 is not in the cert's list/)
-        assert.match(String(await connect(addressed, 'localhost', by(addressed))), /localhost\. is not in the cert's/)
-        assert.match(String(await connect(named, 'localhost', by(addressed))), /self-signed/)
+        const trusting = ({ certificate }: TlsServer) => `${mode}&ssl-ca=${certificate}`
+        assert.equal(await connect(localhostServer, 'localhost', trusting(localhostServer)), true)
+        assert.equal(await connect(ipServer, '127.0.0.1', trusting(ipServer)), true)
+        assert.match(
+          String(await connect(localhostServer, '127.0.0.1', trusting(localhostServer))),
+          /127\.0\.0\.1 is not in the cert's list/
+        )
+        assert.match(
+          String(await connect(ipServer, 'localhost', trusting(ipServer))),
+          /localhost\. is not in the cert's/
+        )
+        assert.match(String(await connect(localhostServer, 'localhost', trusting(ipServer))), /self-signed/)
       })
     }
 
@@ -99,30 +112,33 @@ forEachEngine(
       'sslmode=prefer'
     ]) {
       test(`goes to any host with a certificate of the authority, and to no other: ${mode}`, async () => {
-        assert.equal(await connect(named, '127.0.0.1', `${mode}&sslrootcert=${named.certificate}`), true)
-        const foreign = await connect(named, 'localhost', `${mode}&sslrootcert=${addressed.certificate}`)
-        assert.match(String(foreign), /self-signed/)
+        assert.equal(
+          await connect(localhostServer, '127.0.0.1', `${mode}&sslrootcert=${localhostServer.certificate}`),
+          true
+        )
+        const untrusted = await connect(localhostServer, 'localhost', `${mode}&sslrootcert=${ipServer.certificate}`)
+        assert.match(String(untrusted), /self-signed/)
       })
     }
 
     test('is had where it is asked for, with any certificate where no authority is named', async () => {
       for (const mode of ['REQUIRED', 'require', 'PREFERRED', 'prefer', 'allow']) {
-        assert.equal(await connect(named, '127.0.0.1', `ssl-mode=${mode}`), true, mode)
+        assert.equal(await connect(localhostServer, '127.0.0.1', `ssl-mode=${mode}`), true, mode)
       }
       for (const mode of ['DISABLED', 'disable']) {
-        assert.equal(await connect(named, '127.0.0.1', `ssl-mode=${mode}`), false, mode)
+        assert.equal(await connect(localhostServer, '127.0.0.1', `ssl-mode=${mode}`), false, mode)
       }
       for (const mode of ['VERIFY_CA', 'verify-full']) {
-        assert.match(String(await connect(named, 'localhost', `ssl-mode=${mode}`)), /self-signed/, mode)
+        assert.match(String(await connect(localhostServer, 'localhost', `ssl-mode=${mode}`)), /self-signed/, mode)
       }
     })
 
     test('is done without only where that is allowed, on a server that has none', async () => {
       for (const mode of ['PREFERRED', 'prefer', 'allow']) {
-        assert.equal(await connect(plain, 'localhost', `ssl-mode=${mode}`), false, mode)
+        assert.equal(await connect(plainServer, 'localhost', `ssl-mode=${mode}`), false, mode)
       }
       for (const mode of ['REQUIRED', 'verify-ca', 'verify-full']) {
-        assert.match(String(await connect(plain, 'localhost', `ssl-mode=${mode}`)), /does not support/, mode)
+        assert.match(String(await connect(plainServer, 'localhost', `ssl-mode=${mode}`)), /does not support/, mode)
       }
     })
   },

@@ -4,35 +4,35 @@ import http2 from 'node:http2'
 import { before, describe, test } from 'node:test'
 import { documentedProxies, startDocumentedProxy } from '../helper/documented-proxies.ts'
 import {
-  addedIn,
+  ApiClient,
   type Client,
+  createApiToken,
+  createPhoto,
+  createTempFolder,
+  createTestDatabase,
   forEachEngine,
-  freshDatabase,
-  itemIn,
-  Program,
-  photo,
+  parseAddedPicture,
+  parseItemResponse,
   request,
-  sendPhoto,
-  sendPicture,
   signedIn,
+  signedInWithItem,
   skipUnlessInCi,
   skipWithoutProxy,
   startServer,
+  startTcpProxy,
+  submitPictureForm,
   suiteScope,
   type TcpProxy,
   type TestDatabase,
   type TestServer,
-  tcpProxy,
-  tempFolder,
-  tokenFor,
+  uploadPictureViaApi,
   Client as Visitor,
   visibleText,
-  wait,
-  withItem
+  wait
 } from '../helper.ts'
 
 /** What only a proxy may say. */
-const FORGED = {
+const FORGED_HEADERS = {
   'x-forwarded-for': '203.0.113.7',
   'x-forwarded-host': 'evil.example',
   'x-forwarded-port': '8443',
@@ -43,19 +43,19 @@ const FORGED = {
 }
 const MAX_PICTURE_BYTES = 32 * 1024 * 1024
 
-const cookieOf = ({ cookies }: Client) => [...cookies].map(([name, value]) => `${name}=${value}`).join('; ')
+const cookieHeader = ({ cookies }: Client) => [...cookies].map(([name, value]) => `${name}=${value}`).join('; ')
 
 /** A page by HTTP/2, as browsers ask for it. */
 async function getByHttp2(url: string, path: string, headers: Record<string, string>) {
   const session = http2.connect(url, { rejectUnauthorized: false })
   try {
     const stream = session.request({ ':path': path, accept: 'text/html', ...headers })
-    const answered = once(stream, 'response') as Promise<[http2.IncomingHttpHeaders]>
+    const responsePromise = once(stream, 'response') as Promise<[http2.IncomingHttpHeaders]>
     const chunks: Buffer[] = []
     stream.on('data', (chunk: Buffer) => chunks.push(chunk))
-    const [answer] = await answered
+    const [responseHeaders] = await responsePromise
     await once(stream, 'end')
-    return { status: answer[':status'], text: Buffer.concat(chunks).toString() }
+    return { status: responseHeaders[':status'], text: Buffer.concat(chunks).toString() }
   } finally {
     session.destroy()
   }
@@ -66,15 +66,15 @@ forEachEngine(
   engine => {
     const scope = suiteScope()
     let database: TestDatabase
-    let way: TcpProxy
+    let databaseProxy: TcpProxy
     let server: TestServer
-    const fronts = new Map<string, Awaited<ReturnType<typeof startDocumentedProxy>>>()
+    const proxies = new Map<string, Awaited<ReturnType<typeof startDocumentedProxy>>>()
     before(async () => {
-      database = await freshDatabase(scope, engine)
-      way = await tcpProxy(scope, Number(new URL(database.url as string).port))
+      database = await createTestDatabase(scope, engine)
+      databaseProxy = await startTcpProxy(scope, Number(new URL(database.url as string).port))
       server = await startServer(scope, {
-        ...database.envThrough(way.port),
-        FILES_DIR: await tempFolder(scope),
+        ...database.envWithPort(databaseProxy.port),
+        FILES_DIR: await createTempFolder(scope),
         FILES_MS: '60000',
         // A slow answer is one that comes.
         DB_CONNECT_MS: '60000',
@@ -85,22 +85,22 @@ forEachEngine(
 
     for (const name of documentedProxies) {
       describe(name, { skip: skipWithoutProxy(name) ?? false }, () => {
-        let front: Awaited<ReturnType<typeof startDocumentedProxy>>
+        let proxy: Awaited<ReturnType<typeof startDocumentedProxy>>
         before(async () => {
-          front = await startDocumentedProxy(scope, name, server)
-          fronts.set(name, front)
+          proxy = await startDocumentedProxy(scope, name, server)
+          proxies.set(name, proxy)
         })
 
         test('people log in, and the site knows their address and that it is behind TLS, whatever they say', async t => {
-          const client = await signedIn(t, front)
+          const client = await signedIn(t, proxy)
           await client.logout()
-          const visitor = new Visitor(t, front)
-          await visitor.get('/login', FORGED)
-          const reply = await visitor.post('/login', { ...client.account }, FORGED)
+          const visitor = new Visitor(t, proxy)
+          await visitor.get('/login', FORGED_HEADERS)
+          const reply = await visitor.post('/login', { ...client.account }, FORGED_HEADERS)
           assert.equal(reply.status, 303, visibleText(reply.text))
-          assert.equal(new URL(reply.headers.location ?? '', front.url).origin, front.url)
+          assert.equal(new URL(reply.headers.location ?? '', proxy.url).origin, proxy.url)
           assert.ok([...visitor.cookies.keys()].every(cookie => cookie.startsWith('__Host-')))
-          const page = await visitor.get('/conta', FORGED)
+          const page = await visitor.get('/conta', FORGED_HEADERS)
           assert.ok(page.headers['strict-transport-security'])
           assert.notEqual(page.headers['x-request-id'], 'forged')
           assert.match(visibleText(page.text), / 127\.0\.0\.1 /)
@@ -108,51 +108,51 @@ forEachEngine(
         })
 
         test('plain HTTP leads to the same page over TLS', async () => {
-          const { status, headers } = await request(`${front.plainUrl}/carrinho/?a=1&b=%C3%A9`)
+          const { status, headers } = await request(`${proxy.plainUrl}/carrinho/?a=1&b=%C3%A9`)
           assert.equal(status, 308)
           assert.match(headers.location ?? '', /^https:\/\/localhost(:\d+)?\/carrinho\/\?a=1&b=%C3%A9$/)
         })
 
         test('the largest picture arrives, a larger one is refused by the site itself', async t => {
-          const { program, path } = await programOn(front, t)
-          const small = await photo()
+          const { apiClient, path } = await createApiClientWithItem(proxy, t)
+          const small = await createPhoto()
           const largest = Buffer.concat([small, Buffer.alloc(MAX_PICTURE_BYTES - small.length)])
-          addedIn(await sendPicture(program, `${path}/pictures`, largest))
-          const { client, id } = await withItem(t, front)
-          assert.equal((await sendPhoto(client, id, largest)).status, 303)
-          const refused = await sendPhoto(client, id, Buffer.alloc(100 * 1024 * 1024))
-          assert.match(visibleText(refused.text), /32 MB/, 'the site’s own words')
+          parseAddedPicture(await uploadPictureViaApi(apiClient, `${path}/pictures`, largest))
+          const { client, id } = await signedInWithItem(t, proxy)
+          assert.equal((await submitPictureForm(client, id, largest)).status, 303)
+          const rejected = await submitPictureForm(client, id, Buffer.alloc(100 * 1024 * 1024))
+          assert.match(visibleText(rejected.text), /32 MB/, 'the site’s own words')
         })
 
         test('programs do with every method what they have seen, packed on its way or not', async t => {
-          const { program, path } = await programOn(front, t)
-          for (const packing of ['identity', 'gzip']) {
-            const { headers } = await request(`${front.url}/api/v1${path}`, {
-              headers: { authorization: `Bearer ${program.token}`, 'accept-encoding': packing }
+          const { apiClient, path } = await createApiClientWithItem(proxy, t)
+          for (const encoding of ['identity', 'gzip']) {
+            const { headers } = await request(`${proxy.url}/api/v1${path}`, {
+              headers: { authorization: `Bearer ${apiClient.token}`, 'accept-encoding': encoding }
             })
-            const seen = { headers: { 'if-match': headers.etag } }
-            assert.equal((await program.patch(path, { note: packing }, seen)).status, 200, headers.etag)
-            assert.equal((await program.patch(path, { note: 'late' }, seen)).status, 412)
+            const precondition = { headers: { 'if-match': headers.etag } }
+            assert.equal((await apiClient.patch(path, { note: encoding }, precondition)).status, 200, headers.etag)
+            assert.equal((await apiClient.patch(path, { note: 'late' }, precondition)).status, 412)
           }
-          const order = await program.put('/shops', { shops: ['Lidl'] }, { headers: { 'if-match': '*' } })
+          const order = await apiClient.put('/shops', { shops: ['Lidl'] }, { headers: { 'if-match': '*' } })
           assert.equal(order.status, 200, order.text)
-          assert.equal((await program.delete(path)).status, 200)
+          assert.equal((await apiClient.delete(path)).status, 200)
         })
       })
     }
 
     test('a slow answer comes through each of them, by HTTP/2 and HTTP/1.1', async t => {
-      const [first] = fronts.values()
+      const [first] = proxies.values()
       if (!first) return t.skip(skipUnlessInCi('none of them is here'))
-      const cookie = cookieOf(await signedIn(t, first))
-      way.freeze()
-      const pages = [...fronts.values()].flatMap(({ url }) => [
+      const cookie = cookieHeader(await signedIn(t, first))
+      databaseProxy.freeze()
+      const pages = [...proxies.values()].flatMap(({ url }) => [
         getByHttp2(url, '/carrinho/', { cookie }),
         request(`${url}/carrinho/`, { headers: { cookie, accept: 'text/html' } })
       ])
       // Some proxies bear a few interim answers, which would be sent twice a second.
       await wait(4_000)
-      await way.restore()
+      await databaseProxy.restore()
       for (const { status, text } of await Promise.all(pages)) {
         assert.equal(status, 200)
         assert.match(text, /<\/html>\s*$/)
@@ -160,12 +160,12 @@ forEachEngine(
     })
 
     /** A program of somebody who has one item. */
-    const programOn = async (front: { url: string }, t: Parameters<typeof signedIn>[0]) => {
+    const createApiClientWithItem = async (proxy: { url: string }, t: Parameters<typeof signedIn>[0]) => {
       // Accounts are made past the proxy, as that is not what is tried.
       const { account } = await signedIn(t, server)
-      const program = new Program(front, await tokenFor({ database }, account.email, 'write'))
-      const { id } = itemIn(await program.post('/lists/first/items', { name: 'Iogurte', shop: 'Lidl' }))
-      return { program, path: `/lists/first/items/${id}` }
+      const apiClient = new ApiClient(proxy, await createApiToken({ database }, account.email, 'write'))
+      const { id } = parseItemResponse(await apiClient.post('/lists/first/items', { name: 'Iogurte', shop: 'Lidl' }))
+      return { apiClient, path: `/lists/first/items/${id}` }
     }
   },
   ['mariadb']

@@ -7,23 +7,23 @@ import type { TestContext } from 'node:test'
 import { gunzipSync, gzipSync } from 'node:zlib'
 import {
   type Account,
+  createTempFolder,
+  createTestDatabase,
   type Engine,
   type Env,
-  freshDatabase,
   mariadbOptions,
-  runWithFiles,
+  runWithRedirects,
   type Scope,
-  type TestDatabase,
-  tempFolder
+  type TestDatabase
 } from '../helper.ts'
-import type { everythingOf } from './sample-data.ts'
+import type { readAccountSnapshot } from './sample-data.ts'
 
 export interface DumpedUser {
   account: Account
   cookies: Record<string, string>
   token?: string | undefined
   /** What the release returned to this user just before the dump. */
-  responses: Awaited<ReturnType<typeof everythingOf>>
+  responses: Awaited<ReturnType<typeof readAccountSnapshot>>
 }
 
 export interface DumpManifest {
@@ -65,7 +65,7 @@ export async function writeDump(
   manifest: DumpManifest
 ): Promise<void> {
   const { engine } = database
-  const copy = join(await tempFolder(t), 'dump')
+  const copy = join(await createTempFolder(t), 'dump')
   await mkdir(getFolder(commit), { recursive: true })
   if (engine === 'sqlite') {
     await database.query('vacuum into ?', [copy])
@@ -76,7 +76,7 @@ export async function writeDump(
       engine === 'mariadb'
         ? ['mariadb-dump', ...mariadbOptions(url), '--skip-comments', '--hex-blob', url.pathname.slice(1)]
         : ['pg_dump', '--no-owner', '--no-privileges', url.href]
-    runWithFiles(command, { ...process.env, MYSQL_PWD: url.password }, { stdout: copy })
+    runWithRedirects(command, { ...process.env, MYSQL_PWD: url.password }, { stdout: copy })
     // Older clients reject these lines, which only restrict what the client may execute.
     const sql = (await readFile(copy, 'utf8')).replace(/^(\\(un)?restrict |\/\*M?!999999).*\n/gm, '')
     await writeFile(getDumpPath(commit, engine), sql)
@@ -91,7 +91,7 @@ export async function restoreDump(
   engine: Engine
 ): Promise<{ database: TestDatabase; filesDir: string; manifest: DumpManifest }> {
   const manifest: DumpManifest = JSON.parse(await readFile(getManifestPath(commit, engine), 'utf8'))
-  const database = await freshDatabase(t, engine, { migrate: false })
+  const database = await createTestDatabase(t, engine, { migrate: false })
   const dump = getDumpPath(commit, engine)
   if (engine === 'sqlite') {
     await writeWithFolder(getEmbeddedPath(database), gunzipSync(await readFile(dump)))
@@ -102,9 +102,9 @@ export async function restoreDump(
       engine === 'mariadb'
         ? ['mariadb', ...mariadbOptions(url), url.pathname.slice(1)]
         : ['psql', '--no-psqlrc', '--set=ON_ERROR_STOP=1', url.href]
-    runWithFiles(command, { ...process.env, MYSQL_PWD: url.password }, { stdin: dump })
+    runWithRedirects(command, { ...process.env, MYSQL_PWD: url.password }, { stdin: dump })
   }
-  const filesDir = await tempFolder(t)
+  const filesDir = await createTempFolder(t)
   for (const [path, base64] of Object.entries(manifest.files)) {
     await writeWithFolder(join(filesDir, path), Buffer.from(base64, 'base64'))
   }

@@ -3,14 +3,14 @@ import { spawnSync } from 'node:child_process'
 import { cp, readFile, symlink, writeFile } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import { describe, test } from 'node:test'
-import { cliFile, root, type Scope, skipUnlessInCi, tempFolder } from '../helper.ts'
-import { assertInstallsFrom, assertServes, findOwnWarnings, npm } from './npm.ts'
+import { CLI_PATH, createTempFolder, REPO_ROOT, type Scope, skipUnlessInCi } from '../helper.ts'
+import { assertInstallsFrom, assertServes, findOwnWarnings, runNpm } from './npm.ts'
 
 /** What somebody who cloned the repository has. */
-async function clone(t: Scope): Promise<string> {
-  const folder = await tempFolder(t)
-  const notThere = new Set(['.git', 'node_modules', 'dist', 'data'].map(name => join(root, name)))
-  await cp(root, folder, { recursive: true, filter: source => !notThere.has(source.replace(/\/$/, '')) })
+async function copyAsFreshClone(t: Scope): Promise<string> {
+  const folder = await createTempFolder(t)
+  const excluded = new Set(['.git', 'node_modules', 'dist', 'data'].map(name => join(REPO_ROOT, name)))
+  await cp(REPO_ROOT, folder, { recursive: true, filter: source => !excluded.has(source.replace(/\/$/, '')) })
   return folder
 }
 
@@ -26,28 +26,30 @@ describe('a clone', { concurrency: 2 }, () => {
     }
   ]) {
     test(`serves after ${how}, without warnings about this package`, async t => {
-      const folder = await clone(t)
-      const { stdout, stderr } = await npm(folder, args, env)
+      const folder = await copyAsFreshClone(t)
+      const { stdout, stderr } = await runNpm(folder, args, env)
       assert.deepEqual(findOwnWarnings(`${stdout}\n${stderr}`), [])
       await assertServes(t, folder, env)
     })
   }
 })
 
-const skipWithout = (program: string) =>
+const skipWithoutProgram = (program: string) =>
   skipUnlessInCi(spawnSync(program, ['--help']).error && `not on this machine: ${program}`) ?? false
 
 test('npm warnings count if this package causes them, and not if they are about others', async t => {
-  const folder = await tempFolder(t)
+  const folder = await createTempFolder(t)
   await writeFile(join(folder, 'package.json'), JSON.stringify({ name: 'too-new', engines: { node: '>=999' } }))
-  const { stderr } = await npm(folder, ['install'], {})
+  const { stderr } = await runNpm(folder, ['install'], {})
   assert.match(findOwnWarnings(stderr).join('\n'), /Unsupported engine/)
   const foreign = 'npm warn deprecated glob@7.2.3: no longer supported\nnpm warn Unknown user config "always-auth".'
   assert.deepEqual(findOwnWarnings(foreign), [])
 })
 
-test('the package installs from the URL of a git repository, and serves', { skip: skipWithout('git') }, async t => {
-  const folder = await clone(t)
+test('the package installs from the URL of a git repository, and serves', {
+  skip: skipWithoutProgram('git')
+}, async t => {
+  const folder = await copyAsFreshClone(t)
   const author = ['-c', 'user.name=Ana', '-c', 'user.email=ana@example.org']
   for (const args of [
     ['init', '--quiet'],
@@ -61,14 +63,14 @@ test('the package installs from the URL of a git repository, and serves', { skip
 })
 
 test('carrinho starts with BusyBox alone, and where Linux cuts its first line off after 127 bytes', {
-  skip: skipWithout('busybox')
+  skip: skipWithoutProgram('busybox')
 }, async t => {
-  const folder = await tempFolder(t)
+  const folder = await createTempFolder(t)
   spawnSync('busybox', ['--install', '-s', folder])
   await symlink(process.execPath, join(folder, 'node'))
-  const firstLine = (await readFile(cliFile, 'utf8')).slice(0, 127).split('\n', 1)[0] ?? ''
+  const firstLine = (await readFile(CLI_PATH, 'utf8')).slice(0, 127).split('\n', 1)[0] ?? ''
   const [, interpreter = '', option] = /^#!(\S+)(?: (.*))?$/.exec(firstLine) ?? []
-  const args = [...(option ? [option] : []), cliFile, '--help']
+  const args = [...(option ? [option] : []), CLI_PATH, '--help']
   const program = join(folder, basename(interpreter))
   const { status, stdout, stderr } = spawnSync(program, args, { env: { PATH: folder }, encoding: 'utf8' })
   assert.equal(status, 0, stderr)
@@ -76,8 +78,8 @@ test('carrinho starts with BusyBox alone, and where Linux cuts its first line of
 })
 
 test('packages that run a script at their installation are named, and no others', async () => {
-  const { allowScripts } = JSON.parse(await readFile(join(root, 'package.json'), 'utf8'))
-  const { packages } = JSON.parse(await readFile(join(root, 'package-lock.json'), 'utf8'))
+  const { allowScripts } = JSON.parse(await readFile(join(REPO_ROOT, 'package.json'), 'utf8'))
+  const { packages } = JSON.parse(await readFile(join(REPO_ROOT, 'package-lock.json'), 'utf8'))
   const scripted = Object.entries(packages as Record<string, { hasInstallScript?: boolean }>)
     .filter(([path, { hasInstallScript }]) => path !== '' && hasInstallScript)
     .map(([path]) => path.slice(path.lastIndexOf('node_modules/') + 'node_modules/'.length))

@@ -4,16 +4,16 @@ import { once } from 'node:events'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import {
-  childEnv,
+  buildChildEnv,
+  createTempFolder,
   defer,
   type Env,
   eventually,
   freePort,
+  killOnExit,
   request,
   type Scope,
-  tempFolder,
-  track,
-  withinMs
+  TIMEOUTS
 } from '../helper.ts'
 
 /** A registry or a proxy that npm was told of in the environment; none of its modes, which are what is tried here. */
@@ -24,11 +24,11 @@ const npmSettings = Object.fromEntries(
 )
 
 /** Fails with what npm said. */
-export const npm = (cwd: string, args: string[], env: Env) =>
+export const runNpm = (cwd: string, args: string[], env: Env) =>
   // What the packages of this very checkout brought is in npm's cache.
   promisify(execFile)('npm', [...args, '--prefer-offline', '--no-audit', '--no-fund'], {
     cwd,
-    env: { ...childEnv(env), ...npmSettings },
+    env: { ...buildChildEnv(env), ...npmSettings },
     maxBuffer: 2 ** 26
   })
 
@@ -39,26 +39,32 @@ export async function assertServes(
   [program = '', ...args] = ['npm', 'start']
 ): Promise<void> {
   const port = await freePort()
-  const child = track(
+  const child = killOnExit(
     spawn(program, args, {
       cwd,
-      env: childEnv({ ...env, HOST: '127.0.0.1', PORT: String(port), DRAIN_MS: '0', DATA_DIR: await tempFolder(t) }),
+      env: buildChildEnv({
+        ...env,
+        HOST: '127.0.0.1',
+        PORT: String(port),
+        DRAIN_MS: '0',
+        DATA_DIR: await createTempFolder(t)
+      }),
       stdio: ['ignore', 'ignore', 'inherit']
     })
   )
-  const ended = once(child, 'exit')
+  const exited = once(child, 'exit')
   defer(t, async () => {
     child.kill('SIGTERM')
-    await ended
+    await exited
   })
   const isUp = async () => assert.equal((await request(`http://127.0.0.1:${port}/health/ready`)).status, 200)
-  await eventually(isUp, { withinMs: withinMs.start })
+  await eventually(isUp, { timeoutMs: TIMEOUTS.start })
 }
 
 /** Installs the package from a file or URL into an empty folder, enforcing each package's `engines`, and starts it. */
 export async function assertInstallsFrom(t: Scope, source: string): Promise<void> {
-  const folder = await tempFolder(t)
-  await npm(folder, ['install', '--engine-strict', source], {})
+  const folder = await createTempFolder(t)
+  await runNpm(folder, ['install', '--engine-strict', source], {})
   await assertServes(t, folder, {}, [join(folder, 'node_modules/.bin/carrinho'), 'serve'])
 }
 

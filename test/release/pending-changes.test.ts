@@ -1,23 +1,23 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import {
+  BROWSER_SUITE_OPTIONS,
+  clickItemAction,
+  expectOutboxDrained,
+  expectSavedItems,
+  itemCheckbox,
   launchChromium,
-  pressInPanel,
-  removeItem,
-  seeNothingWaits,
-  seeSaved,
-  suiteOptions,
-  tickBox
+  removeItem
 } from '../browser/browser.ts'
-import { add, disconnect, openBehindProxy, seeWaiting } from '../browser/outbox.ts'
-import { cli, earlierRelease, freshDatabase, skipWithout, startServer } from '../helper.ts'
+import { dropAllRequests, expectPendingCount, openBehindProxy, submitQuickEntry } from '../browser/outbox.ts'
+import { createTestDatabase, installEarlierRelease, runCli, skipWithoutCommit, startServer } from '../helper.ts'
 
 const RELEASE = '5be4ddd'
-const skip = suiteOptions.skip || (skipWithout(RELEASE) ?? false)
+const skip = BROWSER_SUITE_OPTIONS.skip || (skipWithoutCommit(RELEASE) ?? false)
 
 test(`changes that the scripts of ${RELEASE} stored are sent after the upgrade`, { skip }, async t => {
-  const database = await freshDatabase(t, 'sqlite', { migrate: false })
-  const server = await startServer(t, database.env, { cli: await earlierRelease(RELEASE) })
+  const database = await createTestDatabase(t, 'sqlite', { migrate: false })
+  const server = await startServer(t, database.env, { cli: await installEarlierRelease(RELEASE) })
   const browser = await launchChromium()
   const { page, client, proxy } = await openBehindProxy(
     t,
@@ -25,26 +25,26 @@ test(`changes that the scripts of ${RELEASE} stored are sent after the upgrade`,
     { serviceWorkers: 'allow' }
   )
   t.after(() => browser.close())
-  disconnect(proxy)
-  await tickBox(page, 'Leite').click()
-  await pressInPanel(page, 'Ovos', 'list.more')
+  dropAllRequests(proxy)
+  await itemCheckbox(page, 'Leite').click()
+  await clickItemAction(page, 'Ovos', 'list.more')
   await removeItem(page, 'Sal')
-  await add(page, '2 peras\npilhas')
-  await seeWaiting(page, 4)
-  await pressInPanel(page, 'peras', 'list.more')
+  await submitQuickEntry(page, '2 peras\npilhas')
+  await expectPendingCount(page, 4)
+  await clickItemAction(page, 'peras', 'list.more')
   await page.keyboard.press('Escape')
-  await tickBox(page, 'pilhas').click()
-  await seeWaiting(page, 6)
+  await itemCheckbox(page, 'pilhas').click()
+  await expectPendingCount(page, 6)
   await page.goto('about:blank')
 
   await server.stop()
-  assert.equal((await cli(['migrate'], database.env)).code, 0)
+  assert.equal((await runCli(['migrate'], database.env)).code, 0)
   const upgraded = await startServer(t, database.env)
   client.moveTo(upgraded)
   proxy.target = upgraded.port
   proxy.intercept()
   await page.goto('/carrinho/')
-  await seeSaved(client, ['5 Pão', '✓ 5 Leite', '6 Ovos', '3 peras', '✓ 1 pilhas'])
-  await seeNothingWaits(page)
+  await expectSavedItems(client, ['5 Pão', '✓ 5 Leite', '6 Ovos', '3 peras', '✓ 1 pilhas'])
+  await expectOutboxDrained(page)
   assert.equal(await page.locator('#questions p').count(), 0)
 })

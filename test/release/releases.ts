@@ -6,7 +6,7 @@ export interface Release {
 }
 
 /** The releases whose data every later release must open. After adding one, run create-dumps.ts. */
-export const releases: Release[] = [
+export const EARLIER_RELEASES: Release[] = [
   { commit: '1ab4e49', hasApi: false, hasSharing: false },
   { commit: '68212b8', hasApi: true, hasSharing: false },
   { commit: '3134f10', hasApi: true, hasSharing: false },

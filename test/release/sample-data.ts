@@ -2,33 +2,36 @@
 
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
-import { type Client, photo, request } from '../helper.ts'
+import { type Client, createPhoto, request } from '../helper.ts'
 
 /** `now` without the properties that `before` lacks, as later releases add some. */
-export function known(before: unknown, now: unknown): unknown {
-  if (Array.isArray(before) && Array.isArray(now)) return now.map((each, index) => known(before[index], each))
-  if (before === null || typeof before !== 'object' || now === null || typeof now !== 'object') return now
-  return Object.fromEntries(Object.keys(before).map(key => [key, known(before[key as never], now[key as never])]))
+export function pickKnownProperties(before: unknown, current: unknown): unknown {
+  if (Array.isArray(before) && Array.isArray(current))
+    return current.map((element, index) => pickKnownProperties(before[index], element))
+  if (before === null || typeof before !== 'object' || current === null || typeof current !== 'object') return current
+  return Object.fromEntries(
+    Object.keys(before).map(key => [key, pickKnownProperties(before[key as never], current[key as never])])
+  )
 }
 
 /** All that its pages and the API show of an account. */
-export async function everythingOf(client: Client, token: string | undefined) {
+export async function readAccountSnapshot(client: Client, token: string | undefined) {
   const list = await client.items()
   if (token === undefined) return { list }
   const read = async (path: string) => {
-    const reply = await callApi(client, token, 'GET', path)
-    assert.equal(reply.status, 200, `${path}: ${reply.text}`)
-    return reply
+    const response = await callApi(client, token, 'GET', path)
+    assert.equal(response.status, 200, `${path}: ${response.text}`)
+    return response
   }
   const readJson = async (path: string) => (await read(path)).json()
   const { lists } = (await readJson('/lists')) as { lists: { id: string }[] }
   const paths = lists.flatMap(({ id }) =>
-    ['items', 'changes?since=0', 'history', 'shops'].map(what => `/lists/${id}/${what}`)
+    ['items', 'changes?since=0', 'history', 'shops'].map(resource => `/lists/${id}/${resource}`)
   )
-  const each = await Promise.all(['/account', '/shops', '/suggestions', ...paths].map(readJson))
-  const picturePaths = JSON.stringify(each).match(/\/lists\/[^"]+\/pictures\/[^"]+/g) ?? []
+  const responses = await Promise.all(['/account', '/shops', '/suggestions', ...paths].map(readJson))
+  const picturePaths = JSON.stringify(responses).match(/\/lists\/[^"]+\/pictures\/[^"]+/g) ?? []
   const pictures = await Promise.all(picturePaths.map(async path => (await read(path)).body.toString('base64')))
-  return { list, lists, each, pictures }
+  return { list, lists, each: responses, pictures }
 }
 
 export const callApi = (
@@ -50,11 +53,11 @@ export const callApi = (
   })
 
 /** Lists, items and a picture, as a program makes them. */
-export async function fillLists(site: { url: string }, token: string): Promise<void> {
+export async function createSampleLists(site: { url: string }, token: string): Promise<void> {
   const call = async (method: string, path: string, body?: object | Buffer) => {
-    const reply = await callApi(site, token, method, path, body)
-    assert.ok([200, 201].includes(reply.status), `${path}: ${reply.text}`)
-    return reply.json() as { id: string }
+    const response = await callApi(site, token, method, path, body)
+    assert.ok([200, 201].includes(response.status), `${path}: ${response.text}`)
+    return response.json() as { id: string }
   }
   const { id } = await call('POST', '/lists', { name: 'Festa «de anos»' })
   await call('POST', `/lists/${id}/items`, {
@@ -66,7 +69,7 @@ export async function fillLists(site: { url: string }, token: string): Promise<v
   })
   const { id: ticked } = await call('POST', `/lists/${id}/items`, { name: 'Bolo', shop: 'Padaria' })
   await call('PATCH', `/lists/${id}/items/${ticked}`, { done: true })
-  await call('POST', `/lists/${id}/items/${ticked}/pictures`, await photo())
+  await call('POST', `/lists/${id}/items/${ticked}/pictures`, await createPhoto())
   await call('PUT', '/shops', { shops: ['Padaria', 'Straße'] })
 }
 

@@ -4,24 +4,24 @@ import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import { parseEnv } from 'node:util'
-import { documentedFile } from '../helper/documented-files.ts'
+import { readDocumentedFile } from '../helper/documented-files.ts'
 import {
-  cliFile,
+  CLI_PATH,
+  createTempFolder,
+  createTestDatabase,
   eventually,
   forEachEngine,
   freePort,
-  freshDatabase,
+  killOnExit,
   request,
   skipUnlessInCi,
   skipWithoutMount,
-  tempFolder,
-  track,
-  withinMs
+  TIMEOUTS
 } from '../helper.ts'
 
-const unit = await documentedFile('/etc/systemd/system/carrinho.service')
+const unit = await readDocumentedFile('/etc/systemd/system/carrinho.service')
 /** All that a setting says, word by word. */
-const wordsOf = (setting: string) =>
+const getSettingValues = (setting: string) =>
   [...unit.matchAll(new RegExp(`^${setting}=(.*)$`, 'gm'))].flatMap(([, words = '']) => words.split(' '))
 
 const hasAnalyze = spawnSync('systemd-analyze', ['--version']).status === 0
@@ -29,7 +29,7 @@ const hasAnalyze = spawnSync('systemd-analyze', ['--version']).status === 0
 test('the documented service has nothing that systemd does not know', {
   skip: skipUnlessInCi(hasAnalyze ? undefined : 'no systemd-analyze here') ?? false
 }, async t => {
-  const file = join(await tempFolder(t), 'carrinho.service')
+  const file = join(await createTempFolder(t), 'carrinho.service')
   // It looks whether the program is there.
   await writeFile(file, unit.replace(/^ExecStart=\S+/m, `ExecStart=${process.execPath}`))
   const { stdout, stderr } = spawnSync('systemd-analyze', ['verify', file], { encoding: 'utf8' })
@@ -37,7 +37,7 @@ test('the documented service has nothing that systemd does not know', {
 })
 
 /** As systemd does it: all is read-only but what the unit names, and the program is nobody in particular. */
-const AS_SYSTEMD = `
+const SANDBOX_SCRIPT = `
 set -e
 for folder in /srv /var/lib; do mount -t tmpfs -o mode=0755 tmpfs $folder; done
 for folder in $WRITABLE $FILES_DIR; do install -d -o 65534 -g 65534 -m 0750 $folder; done
@@ -51,24 +51,24 @@ forEachEngine(
     test('may write where its settings have it keep things', {
       skip: skipUnlessInCi(skipWithoutMount()) ?? false
     }, async t => {
-      const database = await freshDatabase(t, engine)
+      const database = await createTestDatabase(t, engine)
       const port = await freePort()
-      const documented = parseEnv(await documentedFile('/etc/carrinho.env'))
-      const own = parseEnv(wordsOf('Environment').join('\n'))
+      const documentedEnv = parseEnv(await readDocumentedFile('/etc/carrinho.env'))
+      const unitEnv = parseEnv(getSettingValues('Environment').join('\n'))
       // Embedded it keeps its database, too.
-      const { DATA_DIR: _, ...of } = database.env
+      const { DATA_DIR: _, ...databaseEnv } = database.env
       const writable = [
-        ...wordsOf('StateDirectory').map(name => `/var/lib/${name}`),
-        ...wordsOf('ReadWritePaths').map(path => path.replace(/^-/, ''))
+        ...getSettingValues('StateDirectory').map(name => `/var/lib/${name}`),
+        ...getSettingValues('ReadWritePaths').map(path => path.replace(/^-/, ''))
       ]
-      const child = track(
-        spawn('unshare', ['--mount', 'sh', '-c', AS_SYSTEMD, 'sh', process.execPath, cliFile, 'serve'], {
+      const child = killOnExit(
+        spawn('unshare', ['--mount', 'sh', '-c', SANDBOX_SCRIPT, 'sh', process.execPath, CLI_PATH, 'serve'], {
           env: {
             PATH: process.env.PATH,
-            ...own,
-            ...documented,
+            ...unitEnv,
+            ...documentedEnv,
             DB_HOST: undefined,
-            ...of,
+            ...databaseEnv,
             HOST: '127.0.0.1',
             PORT: String(port),
             WRITABLE: writable.join(' ')
@@ -79,11 +79,11 @@ forEachEngine(
       const logs: string[] = []
       for (const stream of [child.stdout, child.stderr]) stream?.on('data', chunk => logs.push(String(chunk)))
       t.after(() => child.kill('SIGKILL'))
-      const isUp = async () => {
+      const assertReadyOrExited = async () => {
         if (child.exitCode !== null) return
         assert.equal((await request(`http://127.0.0.1:${port}/health/ready`)).status, 200)
       }
-      await eventually(isUp, { withinMs: withinMs.start })
+      await eventually(assertReadyOrExited, { timeoutMs: TIMEOUTS.start })
       assert.equal(child.exitCode, null, logs.join(''))
     })
   },

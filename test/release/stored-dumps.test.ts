@@ -1,20 +1,20 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { accept } from '../helper/invitations.ts'
+import { acceptInvitation } from '../helper/invitations.ts'
 import {
   Client,
-  cli,
   forEachEngine,
+  runCli,
   type Scope,
-  sessionSecret,
   signedIn,
   skipWithoutBackup,
   startServer,
+  TEST_SESSION_SECRET,
   visibleText
 } from '../helper.ts'
 import { DUMP_TIME_MS, type DumpedUser, restoreDump, setClock } from './dump-files.ts'
-import { releases } from './releases.ts'
-import { callApi, everythingOf, known } from './sample-data.ts'
+import { EARLIER_RELEASES } from './releases.ts'
+import { callApi, pickKnownProperties, readAccountSnapshot } from './sample-data.ts'
 
 const HOUR_MS = 3_600_000
 
@@ -24,17 +24,17 @@ function resumeSession(t: Scope, server: { url: string }, { cookies }: DumpedUse
   return client
 }
 
-for (const { commit } of releases) {
+for (const { commit } of EARLIER_RELEASES) {
   forEachEngine(`an upgrade from the stored dump of ${commit}`, engine => {
     const skip = skipWithoutBackup(engine) ?? false
     test('keeps data, logins, links and idempotency keys, and accepts new writes', { skip }, async t => {
       const { database, filesDir, manifest } = await restoreDump(t, commit, engine)
       const { users, sentForm, sentRequest, links } = manifest
       const clock = setClock(t, DUMP_TIME_MS + HOUR_MS)
-      const env = { ...database.env, ...clock, SESSION_SECRET: sessionSecret, FILES_DIR: filesDir }
+      const env = { ...database.env, ...clock, SESSION_SECRET: TEST_SESSION_SECRET, FILES_DIR: filesDir }
       // The embedded database is migrated when the server starts.
       if (engine !== 'sqlite') {
-        const { code, stdout, stderr } = await cli(['migrate'], env)
+        const { code, stdout, stderr } = await runCli(['migrate'], env)
         assert.equal(code, 0, stderr)
         assert.doesNotMatch(stdout, /held back/)
       }
@@ -47,12 +47,12 @@ for (const { commit } of releases) {
         const { path, body, key, response } = sentRequest
         const replay = await callApi(server, token, 'POST', path, body, key)
         assert.equal(replay.headers['idempotency-replayed'], 'true')
-        assert.deepEqual(known(response, replay.json()), response)
+        assert.deepEqual(pickKnownProperties(response, replay.json()), response)
       }
       // After the retries, so that this also shows that they changed nothing.
       for (const user of users) {
-        const responses = await everythingOf(resumeSession(t, server, user), user.token)
-        assert.deepEqual(known(user.responses, responses), user.responses)
+        const responses = await readAccountSnapshot(resumeSession(t, server, user), user.token)
+        assert.deepEqual(pickKnownProperties(user.responses, responses), user.responses)
         await new Client(t, server).login(user.account)
       }
 
@@ -70,7 +70,7 @@ for (const { commit } of releases) {
       }
       if (links) {
         assert.match(visibleText((await new Client(t, server).get(links.guest)).text), /Maçãs/)
-        assert.equal((await accept(newcomer, links.invitation)).status, 303)
+        assert.equal((await acceptInvitation(newcomer, links.invitation)).status, 303)
       }
     })
   })

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
 import { dirname, join, posix } from 'node:path'
 import { describe, test } from 'node:test'
-import { root } from '../helper.ts'
+import { REPO_ROOT } from '../helper.ts'
 
-const src = join(root, 'src')
+const src = join(REPO_ROOT, 'src')
 
 interface SourceFile {
   /** Relative to src/, with forward slashes. */
@@ -218,7 +218,7 @@ describe('the house', () => {
 })
 
 describe('the browser’s side', () => {
-  const web = join(root, 'web')
+  const web = join(REPO_ROOT, 'web')
   const scripts = readdirSync(web, { recursive: true, encoding: 'utf8' })
     .filter(path => path.endsWith('.ts'))
     .map(path => readSource(path.replaceAll('\\', '/'), web))

@@ -3,10 +3,10 @@ import { spawn } from 'node:child_process'
 import { test } from 'node:test'
 import { fileURLToPath } from 'node:url'
 
-const ports = fileURLToPath(new URL('../../scripts/ports.mjs', import.meta.url))
+const portsScript = fileURLToPath(new URL('../../scripts/ports.mjs', import.meta.url))
 /** More than a block has, some at once; told while all of them still run. */
-const TAKE = `
-  const { freePort } = await import(${JSON.stringify(ports)})
+const ALLOCATE_PORTS_SCRIPT = `
+  const { freePort } = await import(${JSON.stringify(portsScript)})
   const taken = []
   for (let n = 0; n < 30; n++) taken.push(...(await Promise.all([1, 2, 3, 4, 5].map(freePort))))
   console.log(taken.join(' '))
@@ -18,18 +18,18 @@ test('no two processes of tests, nor two tests of one, are given the same port',
     [1, 2, 3, 4].map(
       () =>
         new Promise<string[]>((resolve, reject) => {
-          const child = spawn(process.execPath, ['--input-type=module', '-e', TAKE])
+          const child = spawn(process.execPath, ['--input-type=module', '-e', ALLOCATE_PORTS_SCRIPT])
           t.after(() => child.kill('SIGKILL'))
-          let said = ''
+          let output = ''
           child.stdout.setEncoding('utf8').on('data', chunk => {
-            said += chunk
-            if (said.endsWith('\n')) resolve(said.trim().split(' '))
+            output += chunk
+            if (output.endsWith('\n')) resolve(output.trim().split(' '))
           })
           child.once('exit', () => reject(new Error('it ended')))
         })
     )
   )
-  const taken = lists.flat()
-  assert.equal(taken.length, 600)
-  assert.equal(new Set(taken).size, taken.length)
+  const allocated = lists.flat()
+  assert.equal(allocated.length, 600)
+  assert.equal(new Set(allocated).size, allocated.length)
 })

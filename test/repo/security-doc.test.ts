@@ -2,9 +2,9 @@ import assert from 'node:assert/strict'
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { describe, test } from 'node:test'
-import { root } from '../helper.ts'
+import { REPO_ROOT } from '../helper.ts'
 
-const file = join(root, 'docs/security.md')
+const file = join(REPO_ROOT, 'docs/security.md')
 const text = readFileSync(file, 'utf8')
 
 /** Requirements of levels 1 and 2 in ASVS 5.0.0, by section; sections that only have some of level 3 lack the others. */
@@ -88,9 +88,9 @@ const SECTIONS: Record<string, number> = {
 
 /** A row may answer several in turn: `6.5.1–5`. */
 const rows = [...text.matchAll(/^\| (\d+\.\d+)\.(\d+)(?:–(\d+))? \| (.+?) \| (.+?) \| (.*?) ?\|$/gm)].flatMap(
-  ([, section = '', first = '', last = first, what = '', met = '', why = '']) =>
+  ([, section = '', first = '', last = first, requirement = '', met = '', explanation = '']) =>
     Array.from({ length: Number(last) - Number(first) + 1 }, (_, n) => {
-      return { id: `${section}.${Number(first) + n}`, what, met, why }
+      return { id: `${section}.${Number(first) + n}`, requirement, met, explanation }
     })
 )
 
@@ -107,10 +107,16 @@ describe('docs/security.md', () => {
 
   test('counts its answers right, and says of each no what will change it, or why it is so', () => {
     const count = (met: string) => rows.filter(row => row.met === met).length
-    const [yes, operator, no, none] = ['yes', 'operator', 'no', 'n/a'].map(count) as [number, number, number, number]
-    assert.ok(text.includes(`${yes} yes, ${operator} by the operator, ${no} no, ${none} not applicable.`))
-    assert.equal(yes + operator + no + none, rows.length)
-    for (const { id, met, why } of rows) if (met === 'no') assert.match(why, /^(later|on purpose): /, id)
+    const [yes, operator, no, notApplicable] = ['yes', 'operator', 'no', 'n/a'].map(count) as [
+      number,
+      number,
+      number,
+      number
+    ]
+    assert.ok(text.includes(`${yes} yes, ${operator} by the operator, ${no} no, ${notApplicable} not applicable.`))
+    assert.equal(yes + operator + no + notApplicable, rows.length)
+    for (const { id, met, explanation } of rows)
+      if (met === 'no') assert.match(explanation, /^(later|on purpose): /, id)
   })
 
   test('names only files and headings that are there', () => {
@@ -126,7 +132,7 @@ describe('docs/security.md', () => {
       else assert.ok(headings.includes(String(heading)), target)
     }
     for (const [, path = ''] of text.matchAll(/`((?:src|test|docs|lab)\/[\w./-]+)`/g)) {
-      assert.ok(existsSync(join(root, path)), path)
+      assert.ok(existsSync(join(REPO_ROOT, path)), path)
     }
   })
 })

@@ -2,66 +2,70 @@ import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
-import type { Message } from '../../src/i18n/catalogue.ts'
-import { en } from '../../src/i18n/en.ts'
-import { es } from '../../src/i18n/es.ts'
-import { pt } from '../../src/i18n/pt.ts'
-import { root } from '../helper.ts'
+import type { MessageTemplate } from '../../src/i18n/catalogue.ts'
+import { enCatalogue } from '../../src/i18n/en.ts'
+import { esCatalogue } from '../../src/i18n/es.ts'
+import { ptCatalogue } from '../../src/i18n/pt.ts'
+import { REPO_ROOT } from '../helper.ts'
 
 test('a text’s key is one feature’s alone: another’s text would stand in its place', () => {
-  const files = readdirSync(join(root, 'src'), { recursive: true, encoding: 'utf8' }).filter(path =>
+  const files = readdirSync(join(REPO_ROOT, 'src'), { recursive: true, encoding: 'utf8' }).filter(path =>
     path.endsWith('.pt.ts')
   )
   const keys = files.flatMap(path =>
-    [...readFileSync(join(root, 'src', path), 'utf8').matchAll(/^ {2}'?([\w.-]+)'?:/gm)].map(([, key]) => key)
+    [...readFileSync(join(REPO_ROOT, 'src', path), 'utf8').matchAll(/^ {2}'?([\w.-]+)'?:/gm)].map(([, key]) => key)
   )
   assert.ok(files.length > 5)
   assert.deepEqual(
     keys.filter((key, index) => keys.indexOf(key) !== index),
     []
   )
-  assert.deepEqual(keys.sort(), Object.keys(pt).sort())
+  assert.deepEqual(keys.sort(), Object.keys(ptCatalogue).sort())
 })
 
-const wordings = (message: Message): string[] =>
+const getVariants = (message: MessageTemplate): string[] =>
   typeof message === 'string' ? [message] : [message.one, message.other]
 
 test('a text has the same parameters in each language', () => {
-  const params = (message: Message) =>
+  const params = (message: MessageTemplate) =>
     [
       ...new Set(
-        wordings(message)
+        getVariants(message)
           .join()
           .match(/\{\w+\}/g)
       )
     ]
       .sort()
       .join()
-  for (const [key, message] of Object.entries(pt)) {
-    for (const other of [en, es]) assert.equal(params(other[key as keyof typeof pt]), params(message), key)
+  for (const [key, message] of Object.entries(ptCatalogue)) {
+    for (const other of [enCatalogue, esCatalogue])
+      assert.equal(params(other[key as keyof typeof ptCatalogue]), params(message), key)
   }
 })
 
 test('one thing has one word, and Spanish says tú', () => {
   // Each with the word that the site has instead.
-  const elsewhere: [texts: Record<string, Message>, words: Record<string, RegExp>][] = [
-    [pt, { adicionar: /\bjunt(ar|e|ou|a)\b/i, anular: /desfa[zç]/i, guardar: /\bgrav/i, navegador: /browser/i }],
-    [en, { 'sign in': /\blog(ged)? (in|out)\b/i, email: /e-mail/i, archive: /put away/i }],
+  const bannedTerms: [texts: Record<string, MessageTemplate>, words: Record<string, RegExp>][] = [
     [
-      es,
+      ptCatalogue,
+      { adicionar: /\bjunt(ar|e|ou|a)\b/i, anular: /desfa[zç]/i, guardar: /\bgrav/i, navegador: /browser/i }
+    ],
+    [enCatalogue, { 'sign in': /\blog(ged)? (in|out)\b/i, email: /e-mail/i, archive: /put away/i }],
+    [
+      esCatalogue,
       {
         dispositivo: /aparato/i,
         tú: /\b(usted|escriba|envíe\w*|pulse|elija|espere|vuelva|inténtelo|pruebe|revise|pida)\b/i
       }
     ]
   ]
-  for (const [texts, words] of elsewhere) {
-    for (const [word, other] of Object.entries(words)) {
-      const found = Object.values(texts).flatMap(wordings)
+  for (const [texts, words] of bannedTerms) {
+    for (const [preferredTerm, bannedPattern] of Object.entries(words)) {
+      const variants = Object.values(texts).flatMap(getVariants)
       assert.deepEqual(
-        found.filter(text => other.test(text)),
+        variants.filter(text => bannedPattern.test(text)),
         [],
-        word
+        preferredTerm
       )
     }
   }

@@ -2,9 +2,9 @@
 
 import { appendFileSync } from 'node:fs'
 import { Command, InvalidArgumentError } from 'commander'
-import { shrink } from './shrink.ts'
-import { type Result, startSimulation } from './simulation.ts'
-import { createPlan, type Plan } from './steps.ts'
+import { shrinkPlan } from './shrink.ts'
+import { type SimulationResult, startSimulation } from './simulation.ts'
+import { createPlan, type SimulationPlan } from './steps.ts'
 
 function parseCount(text: string): number {
   if (!/^\d{1,15}$/.test(text)) throw new InvalidArgumentError('Expected a whole number.')
@@ -22,7 +22,7 @@ const options = new Command('npm run simulate --')
   .parse()
   .opts<{ seed: number; runs: number; minutes?: number; steps?: number[]; verbose?: boolean }>()
 
-function print(plan: Plan, { trace, violations }: Result): void {
+function print(plan: SimulationPlan, { trace, violations }: SimulationResult): void {
   const devices = plan.hasHttps.map((hasHttps, index) => `phone ${index + 1} ${hasHttps ? 'with' : 'without'} HTTPS`)
   const command = `npm run simulate -- --seed ${plan.seed} --steps=${plan.steps.map(({ index }) => index)}`
   const problems = violations.map(({ invariant, message }) => `${invariant}: ${message}`)
@@ -45,7 +45,7 @@ try {
     if (options.steps) print(plan, result)
     else if (violation) {
       console.log(`Seed ${plan.seed} violates "${violation.invariant}": ${violation.message}\nShrinking…`)
-      const smallest = await shrink(simulation, plan, violation.invariant)
+      const smallest = await shrinkPlan(simulation, plan, violation.invariant)
       print(smallest, await simulation.run(smallest, options.verbose))
     }
     if (violation) {

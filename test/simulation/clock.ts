@@ -1,6 +1,6 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 
-export const START_TIME = Date.UTC(2030, 0, 1)
+export const START_TIME_MS = Date.UTC(2030, 0, 1)
 
 interface Timer {
   id: number
@@ -9,10 +9,10 @@ interface Timer {
 }
 
 /** Virtual time. Timers run one at a time, in a fixed order, and each runs to completion before the next. */
-export class Clock {
-  now = START_TIME
+export class VirtualClock {
+  now = START_TIME_MS
   /** When the devices last woke from `suspend`. */
-  wokeAt = START_TIME
+  wokeAt = START_TIME_MS
   private timers: Timer[] = []
   private lastId = 0
 

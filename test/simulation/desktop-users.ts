@@ -1,26 +1,29 @@
 import assert from 'node:assert/strict'
 import type { Page } from './browser/page.ts'
 import { CookieJar, createRequest, type HttpResponse } from './http.ts'
-import type { Site } from './site.ts'
+import type { SimulatedSite } from './site.ts'
 import { formatLine, USERS, type User } from './steps.ts'
 
-const credentialsOf = (user: User) => ({ email: `${user.toLowerCase()}@example.org`, password: 'a long password 2030' })
-const accountIdOf = (user: User): number => USERS.indexOf(user) + 1
+const getCredentials = (user: User) => ({
+  email: `${user.toLowerCase()}@example.org`,
+  password: 'a long password 2030'
+})
+const getAccountId = (user: User): number => USERS.indexOf(user) + 1
 
 /** Ana's first list and one more of hers. Everybody may write on both. */
 export const LIST_IDS = [1, 2] as const
 
 /** What the users do on their computers, which have no scripts and never fail. */
-export class Others {
+export class DesktopUsers {
   private readonly jars = new Map<User, CookieJar>(USERS.map(user => [user, new CookieJar()]))
-  private readonly site: Site
+  private readonly site: SimulatedSite
 
-  constructor(site: Site) {
+  constructor(site: SimulatedSite) {
     this.site = site
   }
 
   async createAccountsAndLists(): Promise<void> {
-    for (const user of USERS) await this.post(user, '/signup', { name: user, ...credentialsOf(user) })
+    for (const user of USERS) await this.post(user, '/signup', { name: user, ...getCredentials(user) })
     const lines = (...names: string[]) => names.map(name => formatLine(name, 2)).join('\n')
     await this.post('Ana', '/carrinho/', { entry: lines('milk', 'bread', 'jam', 'salt') })
     await this.post('Ana', '/listas/', { name: 'Party' })
@@ -33,7 +36,7 @@ export class Others {
   /** Signs in on a device, whose session is replaced. */
   async signIn(jar: CookieJar, user: User, userAgent: string): Promise<void> {
     jar.cookies.clear()
-    const { status } = await this.send(jar, '/login', credentialsOf(user), userAgent)
+    const { status } = await this.send(jar, '/login', getCredentials(user), userAgent)
     assert.ok(status < 400, `signing in: ${status}`)
   }
 
@@ -48,7 +51,7 @@ export class Others {
   }
 
   async setRole(listId: number, user: User, role: string): Promise<void> {
-    await this.post(this.getOwner(listId), `/listas/${listId}/partilhar/papel`, { id: accountIdOf(user), role })
+    await this.post(this.getOwner(listId), `/listas/${listId}/partilhar/papel`, { id: getAccountId(user), role })
   }
 
   getOwner(listId: number): User {
@@ -58,7 +61,7 @@ export class Others {
   findRole(listId: number, user: User): string | undefined {
     if (this.getOwner(listId) === user) return 'owner'
     const sql = 'select role from list_members where list_id = ? and account_id = ?'
-    return this.site.query(sql, listId, accountIdOf(user))[0]?.role as string | undefined
+    return this.site.query(sql, listId, getAccountId(user))[0]?.role as string | undefined
   }
 
   /** The list 0 is the user's first one, which had no id when the page was made. */
@@ -67,7 +70,7 @@ export class Others {
       'select * from lists where id = ? or (? = 0 and first_of = ?)',
       listId,
       listId,
-      accountIdOf(user)
+      getAccountId(user)
     )
     if (!list) return { id: 0, name: '', isWritable: true }
     const id = Number(list.id)
@@ -75,8 +78,8 @@ export class Others {
   }
 
   /** Where the site's links lead this user for a list. */
-  pathOf(listId: number, user: User): string {
-    const isFirst = this.site.query('select 1 from lists where id = ? and first_of = ?', listId, accountIdOf(user))
+  getListPath(listId: number, user: User): string {
+    const isFirst = this.site.query('select 1 from lists where id = ? and first_of = ?', listId, getAccountId(user))
     return isFirst.length > 0 ? '/carrinho/' : `/listas/${listId}/`
   }
 

@@ -1,9 +1,9 @@
 import type { Device } from './browser/device.ts'
 import type { Page } from './browser/page.ts'
-import type { Clock } from './clock.ts'
-import type { Row } from './screen.ts'
-import type { Site, StoredChange, StoredItem } from './site.ts'
-import type { Tap, User } from './steps.ts'
+import type { VirtualClock } from './clock.ts'
+import type { DisplayedRow } from './screen.ts'
+import type { SimulatedSite, StoredChange, StoredItem } from './site.ts'
+import type { RowActionKind, User } from './steps.ts'
 
 export type Invariant =
   | 'one state'
@@ -23,14 +23,14 @@ export interface Violation {
 /** An item's identity. Its id is not one, as a restored database may issue it again. */
 interface Item {
   name: string
-  createdBy?: Action
+  createdBy?: RecordedAction
 }
 
-export type RowState = Omit<Row, 'element'>
+export type RowState = Omit<DisplayedRow, 'element'>
 
 /** What a user did. */
-export interface Intent {
-  kind: Tap | 'add' | 'clear' | 'undo' | 'accept offer'
+export interface UserIntent {
+  kind: RowActionKind | 'add' | 'clear' | 'undo' | 'accept offer'
   description: string
   key: string
   device: Device
@@ -44,13 +44,13 @@ export interface Intent {
   lines?: { name: string; quantity: number }[]
   text?: string
   /** The addition that made the unsent row, or the action that is undone. */
-  parent?: Action
+  parent?: RecordedAction
   /** What the row must show afterwards. */
   expected?: Partial<RowState>
 }
 
 /** What became of an intent. */
-export interface Action extends Intent {
+export interface RecordedAction extends UserIntent {
   sequence: number
   at: number
   items: (Item | undefined)[]
@@ -72,37 +72,38 @@ export interface Action extends Intent {
   mayOvertake?: boolean
 }
 
-export const isSameSender = (a: Action, b: Action): boolean => a.device === b.device && a.user === b.user
+export const isSameSender = (a: RecordedAction, b: RecordedAction): boolean =>
+  a.device === b.device && a.user === b.user
 
 /** Additions and unsent rows find their item by its name. */
-function isSameItem(a: Action, b: Action): boolean {
-  const hasIds = ({ items }: Action) => items.length > 0 && items.every(Boolean)
+function isSameItem(a: RecordedAction, b: RecordedAction): boolean {
+  const hasIds = ({ items }: RecordedAction) => items.length > 0 && items.every(Boolean)
   if (hasIds(a) && hasIds(b)) return a.items.some(item => b.items.includes(item))
   return a.names.some(name => b.names.includes(name))
 }
 
 /** Records each action, follows it through the server, and checks the invariants that concern the server's data. */
 export class Ledger {
-  readonly actions: Action[] = []
+  readonly actions: RecordedAction[] = []
   readonly violations: Violation[] = []
   /** Every change of an item, by name. `by` is undefined if no simulated device made it. */
-  readonly touches: { name: string; at: number; by: Action | undefined }[] = []
+  readonly touches: { name: string; at: number; by: RecordedAction | undefined }[] = []
   private readonly items = new Map<number, Item>()
-  private changedBeforeBackup = new Set<Action>()
-  private readonly site: Site
-  private readonly clock: Clock
+  private changedBeforeBackup = new Set<RecordedAction>()
+  private readonly site: SimulatedSite
+  private readonly clock: VirtualClock
 
-  constructor(site: Site, clock: Clock) {
+  constructor(site: SimulatedSite, clock: VirtualClock) {
     this.site = site
     this.clock = clock
     for (const { id, name } of site.items()) this.items.set(id, { name })
   }
 
   report(invariant: Invariant, message: string): void {
-    if (!this.violations.some(known => known.message === message)) this.violations.push({ invariant, message })
+    if (!this.violations.some(existing => existing.message === message)) this.violations.push({ invariant, message })
   }
 
-  record(intent: Intent): Action {
+  record(intent: UserIntent): RecordedAction {
     const items = intent.rows.map(({ id }) => this.items.get(Number(id)))
     const action = { ...intent, items, sequence: this.actions.length, at: this.clock.now }
     this.actions.push(action)
@@ -110,7 +111,7 @@ export class Ledger {
   }
 
   /** Accepts a key as it is sent, or the random bytes that it was made from. */
-  find(key: string): Action | undefined {
+  find(key: string): RecordedAction | undefined {
     return this.actions.find(action => action.key.slice(0, 12) === key.replace('-', '').slice(0, 12))
   }
 
@@ -128,7 +129,7 @@ export class Ledger {
   }
 
   /** Notes what a request committed. `action` is undefined for requests of others. */
-  observe(changes: readonly StoredChange[], action: Action | undefined): void {
+  observe(changes: readonly StoredChange[], action: RecordedAction | undefined): void {
     // Undoing a move changes two lists.
     const change = changes.find(({ listId }) => listId === action?.listId) ?? changes[0]
     if (action && change) {
@@ -146,16 +147,16 @@ export class Ledger {
   }
 
   /** Decides from the database, not from the response, whether a processed request had its whole effect. */
-  judge(action: Action): void {
+  evaluateOutcome(action: RecordedAction): void {
     action.isFulfilled = this.hasEffect(action)
     action.wasRejected ||= !action.isFulfilled
   }
 
-  noteBackup(): void {
+  recordBackup(): void {
     this.changedBeforeBackup = new Set(this.actions.filter(({ change }) => change))
   }
 
-  noteRestore(): void {
+  recordRestore(): void {
     for (const action of this.actions) {
       if (this.changedBeforeBackup.has(action) || !(action.change || action.isFulfilled)) continue
       Object.assign(action, { change: undefined, wasLostInRestore: true })
@@ -182,8 +183,9 @@ export class Ledger {
   }
 
   /** Whether the action withdraws one that had no effect to take back, or is itself withdrawn. */
-  private isCancelled(action: Action): boolean {
-    const withdraws = ({ kind, parent }: Action) => parent !== undefined && (kind === 'undo' || kind === 'delete')
+  private isCancelled(action: RecordedAction): boolean {
+    const withdraws = ({ kind, parent }: RecordedAction) =>
+      parent !== undefined && (kind === 'undo' || kind === 'delete')
     if (this.actions.some(other => other.parent === action && withdraws(other))) return true
     const { kind, parent, names } = action
     if (!parent || !withdraws(action)) return false
@@ -192,14 +194,14 @@ export class Ledger {
     return !putOnList?.some(({ id }) => this.items.get(id)?.name === names[0])
   }
 
-  private hasEffect({ kind, lines = [], listId, change, rows }: Action): boolean {
+  private hasEffect({ kind, lines = [], listId, change, rows }: RecordedAction): boolean {
     const changed = change?.detail.items ?? []
     if (kind === 'clear' || (kind === 'delete' && !change)) {
       // Somebody else may have taken the items off the list first.
-      const left = this.site.items().filter(item => item.listId === listId)
-      const isMeant = (item: StoredItem) =>
+      const remaining = this.site.items().filter(item => item.listId === listId)
+      const isTargeted = (item: StoredItem) =>
         rows.some(({ id, name }) => (id.includes('_') ? name === item.name : id === String(item.id)))
-      return !left.some(isMeant)
+      return !remaining.some(isTargeted)
     }
     if (kind !== 'add') return changed.length > 0
     const open = this.site.items().filter(item => !item.isTicked && (listId === 0 || item.listId === listId))
@@ -208,11 +210,11 @@ export class Ledger {
     )
   }
 
-  private checkOnce({ change, description }: Action): void {
+  private checkOnce({ change, description }: RecordedAction): void {
     if (change) this.report('one state', `${description}: applied twice`)
   }
 
-  private checkTarget(action: Action, { listId, kind, detail }: StoredChange): void {
+  private checkTarget(action: RecordedAction, { listId, kind, detail }: StoredChange): void {
     const { description, parent } = action
     if (action.listId !== 0 && listId !== action.listId)
       this.report('right target', `${description}: reached another list`)
@@ -226,12 +228,13 @@ export class Ledger {
     for (const item of detail.items.map(({ id }) => this.items.get(id))) {
       // An unsent row stands for the item that its addition created or was merged into. Only the former may be deleted.
       const isUnsentRow = action.rows.some(({ id, name }) => id.includes('_') && name === item?.name)
-      const isMeant = action.items.includes(item) || (isUnsentRow && (kind !== 'remove' || item?.createdBy === parent))
-      if (!isMeant) this.report('right target', `${description}: changed another item (${item?.name})`)
+      const isTargeted =
+        action.items.includes(item) || (isUnsentRow && (kind !== 'remove' || item?.createdBy === parent))
+      if (!isTargeted) this.report('right target', `${description}: changed another item (${item?.name})`)
     }
   }
 
-  private checkOrder(action: Action): void {
+  private checkOrder(action: RecordedAction): void {
     // A rejection does not use up the key, so another tab's duplicate may still be applied. The manual states this limit.
     if (action.wasLostInRestore || action.wasRejectionDelivered) return
     const overtaker = this.actions.find(
@@ -248,13 +251,13 @@ export class Ledger {
   }
 
   /** Another tab cannot know of an action that the browser had not stored. */
-  private wasStoredInTime(action: Action, later: Action): boolean {
+  private wasStoredInTime(action: RecordedAction, later: RecordedAction): boolean {
     return (findStoredAt(action) ?? Number.POSITIVE_INFINITY) <= later.at
   }
 }
 
 /** When the browser first stored the action; undefined if it never did. */
-export function findStoredAt({ device, key }: Action): number | undefined {
+export function findStoredAt({ device, key }: RecordedAction): number | undefined {
   for (const [stored, at] of device.storage.storedAt) if (stored?.startsWith(key.slice(0, 8))) return at
   return undefined
 }

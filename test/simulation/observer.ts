@@ -1,22 +1,22 @@
 import type { Device } from './browser/device.ts'
 import type { Page } from './browser/page.ts'
-import type { Clock } from './clock.ts'
-import type { Others } from './desktop-users.ts'
-import { type Action, findStoredAt, isSameSender, type Ledger, type RowState } from './ledger.ts'
+import type { VirtualClock } from './clock.ts'
+import type { DesktopUsers } from './desktop-users.ts'
+import { findStoredAt, isSameSender, type Ledger, type RecordedAction, type RowState } from './ledger.ts'
 import * as screen from './screen.ts'
-import type { Site } from './site.ts'
-import { SHOPS } from './steps.ts'
+import type { SimulatedSite } from './site.ts'
+import { SHOP_BY_ITEM_NAME } from './steps.ts'
 
 /** Longer than the client's timeouts, after which it must show that a change waits. */
 const SHOWN_WITHIN_MS = 15_000
 const UNLOCKED_WITHIN_MS = 5_000
 /** The time that a page gets to read its storage after it starts. */
-const START_MS = 500
+const STARTUP_GRACE_MS = 500
 
 interface PageRecord {
   savedCount: number
   /** The actions that account for the counts that the page has shown. */
-  credited: Set<Action>
+  credited: Set<RecordedAction>
   lockedSince?: number
 }
 
@@ -26,20 +26,20 @@ export class Observer {
   private readonly storageFaultAt = new Map<Device, number>()
   private readonly accountChangedAt = new Map<Device, number>()
   private readonly ledger: Ledger
-  private readonly site: Site
-  private readonly clock: Clock
-  private readonly others: Others
+  private readonly site: SimulatedSite
+  private readonly clock: VirtualClock
+  private readonly desktopUsers: DesktopUsers
 
-  constructor(ledger: Ledger, site: Site, clock: Clock, others: Others) {
+  constructor(ledger: Ledger, site: SimulatedSite, clock: VirtualClock, desktopUsers: DesktopUsers) {
     this.ledger = ledger
     this.site = site
     this.clock = clock
-    this.others = others
+    this.desktopUsers = desktopUsers
   }
 
   check(device: Device): void {
     if (device.storage.mode !== 'working') this.storageFaultAt.set(device, this.clock.now)
-    for (const page of device.pages.filter(one => screen.findListId(one) !== undefined)) {
+    for (const page of device.pages.filter(candidate => screen.findListId(candidate) !== undefined)) {
       const record = this.records.get(page) ?? { savedCount: 0, credited: new Set() }
       this.records.set(page, record)
       this.checkSavedCount(device, page, record)
@@ -53,13 +53,13 @@ export class Observer {
   }
 
   /** Applies the manual's exception: signing out, or another account's sign-in, removes the offline copy. */
-  noteAccountChange(device: Device): void {
+  recordAccountChange(device: Device): void {
     this.accountChangedAt.set(device, this.clock.now)
   }
 
   /** Applies the manual's exception: an action that could not be stored may die with its page, if that had warned of it. */
-  notePageEnd(page: Page): void {
-    const hasWarned = screen.showsText(page, screen.say('list.js.notLasting'))
+  recordPageEnd(page: Page): void {
+    const hasWarned = screen.showsText(page, screen.translate('list.js.notLasting'))
     for (const action of this.ledger.actions) {
       // Without virtual time in between, the page died before the browser could respond to the write.
       const isExcused = hasWarned || action.at === this.clock.now
@@ -71,17 +71,17 @@ export class Observer {
   checkConvergence(page: Page): void {
     const listId = screen.findListId(page)
     if (listId === undefined || page.document.querySelector('#questions a[href^="/login"]')) return
-    const user = this.others.findUser(page)
-    const format = (rows: readonly RowState[] | ReturnType<Site['items']>) =>
+    const user = this.desktopUsers.findUser(page)
+    const format = (rows: readonly RowState[] | ReturnType<SimulatedSite['items']>) =>
       rows.map(({ name, quantity, isTicked }) => `${isTicked ? '✓ ' : ''}${quantity} ${name}`).sort()
     const shop = page.url.searchParams.get('loja')
-    const list = this.others.describeList(listId, user)
+    const list = this.desktopUsers.describeList(listId, user)
     const isInView = (item: { shop: string }) => shop === null || item.shop === '' || item.shop === shop
     const stored = this.site.items().filter(item => item.listId === list.id && isInView(item))
     const heading = page.document.querySelector('h1')?.textContent ?? ''
-    const [shown, wanted] = [format(screen.readRows(page)).join(', '), format(stored).join(', ')]
+    const [shown, expected] = [format(screen.readRows(page)).join(', '), format(stored).join(', ')]
     const report = (message: string) => this.ledger.report('convergence', `${user}'s tab ${message}`)
-    if (shown !== wanted) report(`shows [${shown}], and the server has [${wanted}]`)
+    if (shown !== expected) report(`shows [${shown}], and the server has [${expected}]`)
     if (!heading.includes(list.name)) report('shows an old name')
     if (screen.isWritable(page) !== list.isWritable) report('shows an old role')
   }
@@ -116,14 +116,22 @@ export class Observer {
   private checkOfflineView(device: Device, page: Page): void {
     const { now } = this.clock
     const listId = screen.findListId(page)
-    if (listId === undefined || now - (page.startedAt ?? now) < START_MS) return
+    if (listId === undefined || now - (page.startedAt ?? now) < STARTUP_GRACE_MS) return
     const isStorageHealthy = now - (this.storageFaultAt.get(device) ?? 0) > SHOWN_WITHIN_MS
-    const user = this.others.findUser(page)
-    const own = this.ledger.actions.filter(it => it.device === device && it.user === user && it.listId === listId)
-    for (const name of Object.keys(SHOPS)) {
+    const user = this.desktopUsers.findUser(page)
+    const own = this.ledger.actions.filter(
+      candidate => candidate.device === device && candidate.user === user && candidate.listId === listId
+    )
+    for (const name of Object.keys(SHOP_BY_ITEM_NAME)) {
       const onItem = own.filter(({ names }) => names.includes(name))
       const action = onItem.at(-1)
-      if (!action || onItem.some(it => it.wasRejected || it.isDismissed || it.diedWithPage || it.wasLostInRestore))
+      if (
+        !action ||
+        onItem.some(
+          candidate =>
+            candidate.wasRejected || candidate.isDismissed || candidate.diedWithPage || candidate.wasLostInRestore
+        )
+      )
         continue
       if (action.page !== page && !(isStorageHealthy && onItem.every(findStoredAt))) continue
       if (action.at <= (this.accountChangedAt.get(device) ?? 0) && action.isFulfilled) continue
@@ -137,7 +145,7 @@ export class Observer {
     }
   }
 
-  private isShown(action: Action, name: string, page: Page): boolean {
+  private isShown(action: RecordedAction, name: string, page: Page): boolean {
     const rows = screen.readRows(page).filter(row => row.name === name)
     const { kind, expected = {}, parent } = action
     if (kind === 'delete' || kind === 'clear') {

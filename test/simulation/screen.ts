@@ -1,12 +1,12 @@
 // Reads a page as its user sees it. The invariants are checked against this and the database, never the client's internals.
 
-import { translator } from '../../src/i18n/index.ts'
+import { getTranslatorForLanguage } from '../../src/i18n/index.ts'
 import type { Page } from './browser/page.ts'
-import { NAMES } from './steps.ts'
+import { ITEM_NAMES } from './steps.ts'
 
-export const say = translator('en')
+export const translate = getTranslatorForLanguage('en')
 
-export interface Row {
+export interface DisplayedRow {
   element: Element
   /** An item's id, or `KEY_N` for line N of an unsent addition. */
   id: string
@@ -22,12 +22,12 @@ export function findListId(page: Page): number | undefined {
 }
 
 /** The rows that are not struck out. */
-export const readRows = ({ document }: Page): Row[] =>
+export const readRows = ({ document }: Page): DisplayedRow[] =>
   Array.from(document.querySelectorAll('item-list li[data-item]:not(.going)'), element => ({
     element,
     id: element.getAttribute('data-item') ?? '',
     // Without the line parser, an unsent row shows its whole line.
-    name: NAMES.find(name => element.querySelector('.i')?.textContent?.includes(name)) ?? '',
+    name: ITEM_NAMES.find(name => element.querySelector('.i')?.textContent?.includes(name)) ?? '',
     quantity: Number.parseInt(element.querySelector(':scope > .n')?.textContent ?? '1', 10),
     isTicked: element.querySelector<HTMLInputElement>('input[name="done"]')?.checked === true
   }))
@@ -35,7 +35,7 @@ export const readRows = ({ document }: Page): Row[] =>
 export const isWritable = ({ document }: Page): boolean => document.querySelector('add-item') !== null
 
 /** The keys of the actions that an element of `#questions` is about. */
-export const keysOf = (element: Element): string[] =>
+export const readActionKeys = (element: Element): string[] =>
   element.closest('[data-keys]')?.getAttribute('data-keys')?.split(' ') ?? []
 
 export const findButtons = ({ document }: Page, label?: string): HTMLButtonElement[] =>
@@ -44,8 +44,8 @@ export const findButtons = ({ document }: Page, label?: string): HTMLButtonEleme
   )
 
 /** The keys of the actions that are shown as not done. */
-export const readNotDone = ({ document }: Page): string[] =>
-  Array.from(document.querySelectorAll('#questions .wrong[data-keys]'), keysOf).flat()
+export const readNotDoneKeys = ({ document }: Page): string[] =>
+  Array.from(document.querySelectorAll('#questions .wrong[data-keys]'), readActionKeys).flat()
 
 export const showsText = ({ document }: Page, text: string): boolean =>
   document.querySelector('#questions')?.textContent?.includes(text) === true

@@ -1,12 +1,12 @@
 import type { Device } from './browser/device.ts'
 import type { Page } from './browser/page.ts'
 import { flushTasks } from './clock.ts'
-import type { Action, Intent, Ledger } from './ledger.ts'
+import type { Ledger, RecordedAction, UserIntent } from './ledger.ts'
 import type { Random } from './random.ts'
 import * as screen from './screen.ts'
-import { formatLine, NAMES, type Tap, type User } from './steps.ts'
+import { formatLine, ITEM_NAMES, type RowActionKind, type User } from './steps.ts'
 
-type Details = Omit<Intent, 'key' | 'device' | 'page' | 'user' | 'listId'>
+type Details = Omit<UserIntent, 'key' | 'device' | 'page' | 'user' | 'listId'>
 
 interface Context {
   device: Device
@@ -33,8 +33,8 @@ export class Shopper {
 
   add(name: string): Promise<string | undefined> {
     const { random } = this.context
-    const names = [...new Set([name, ...(random.chance(0.25) ? [random.pick(NAMES)] : [])])]
-    const lines = names.map(one => ({ name: one, quantity: random.pick([1, 1, 3, 12]) }))
+    const names = [...new Set([name, ...(random.chance(0.25) ? [random.pick(ITEM_NAMES)] : [])])]
+    const lines = names.map(lineName => ({ name: lineName, quantity: random.pick([1, 1, 3, 12]) }))
     const text = lines.map(line => formatLine(line.name, line.quantity)).join('\n')
     const description = `add ${JSON.stringify(text)}`
     return this.perform(
@@ -50,10 +50,10 @@ export class Shopper {
     )
   }
 
-  async tap(kind: Tap, name: string): Promise<string | undefined> {
+  async tap(kind: RowActionKind, name: string): Promise<string | undefined> {
     const { random, ledger, device } = this.context
     const rows = screen.readRows(this.page)
-    const found = rows.find(one => one.name === name) ?? random.pick(rows)
+    const found = rows.find(candidate => candidate.name === name) ?? random.pick(rows)
     if (!found) return undefined
     const { element, ...row } = found
     const parent = row.id.includes('_') ? ledger.find(row.id) : undefined
@@ -109,8 +109,8 @@ export class Shopper {
     const toast = this.page.document.querySelector('toast-region .note')
     const button = toast?.querySelector<HTMLElement>('.undo')
     if (!parent || !button || toast === earlierToasts.get(this.page) || parent.kind === 'undo') return undefined
-    const isUnsettled = (action: Action) => (action.confirmedAt ?? Number.POSITIVE_INFINITY) >= parent.at
-    const mentions = ({ names }: Action) => names.some(name => toast?.textContent?.includes(name))
+    const isUnsettled = (action: RecordedAction) => (action.confirmedAt ?? Number.POSITIVE_INFINITY) >= parent.at
+    const mentions = ({ names }: RecordedAction) => names.some(name => toast?.textContent?.includes(name))
     if (!mentions(parent) || parent.wasRejected) return undefined
     if (own.some(other => other !== parent && isUnsettled(other) && mentions(other))) return undefined
     const { names, rows, expected = {}, description } = parent
@@ -123,14 +123,14 @@ export class Shopper {
   async decide(button: HTMLButtonElement | undefined): Promise<string | undefined> {
     if (!button) return undefined
     const { ledger } = this.context
-    const keys = screen.keysOf(button)
+    const keys = screen.readActionKeys(button)
     const actions = keys.flatMap(key => ledger.find(key) ?? [])
     const label = button.textContent ?? ''
     const description = `press "${label}" for ${actions.map(action => action.description).join(', ')}`
-    if (label === screen.say('list.js.sendAnyway')) {
+    if (label === screen.translate('list.js.sendAnyway')) {
       for (const action of ledger.actions) action.mayOvertake ||= action.page === this.page
       overtakingPages.add(this.page)
-    } else if (!sends(button)) ledger.dismiss(keys, sends(button.previousElementSibling))
+    } else if (!isSendButton(button)) ledger.dismiss(keys, isSendButton(button.previousElementSibling))
     const [first] = actions
     const details = { description, names: actions.flatMap(({ names }) => names), rows: [] }
     await this.perform({ kind: 'accept offer', ...details }, () => button.click(), first?.listId)
@@ -140,13 +140,13 @@ export class Shopper {
   /** Records an action if the page drew an idempotency key for it. */
   private async perform(details: Details, operate: () => void, listId?: number): Promise<string | undefined> {
     const { device, page, user, ledger, label } = this.context
-    const { drawnKeys } = page.realm
-    const count = drawnKeys.length
+    const { generatedKeys } = page.realm
+    const count = generatedKeys.length
     const toast = page.document.querySelector('toast-region .note')
     const shownListId = screen.findListId(page) ?? 0
     operate()
     await flushTasks()
-    const key = drawnKeys[count]
+    const key = generatedKeys[count]
     if (key === undefined) return undefined
     earlierToasts.set(page, toast)
     const description = `${label} ${details.description}`
@@ -162,7 +162,7 @@ export class Shopper {
   }
 }
 
-const sends = (button: Element | null): boolean =>
-  [screen.say('list.js.send'), screen.say('list.js.retry')].includes(button?.textContent ?? '')
+const isSendButton = (button: Element | null): boolean =>
+  [screen.translate('list.js.send'), screen.translate('list.js.retry')].includes(button?.textContent ?? '')
 
 const overtakingPages = new WeakSet<Page>()

@@ -1,9 +1,13 @@
 import type { Invariant } from './ledger.ts'
 import type { Simulation } from './simulation.ts'
-import type { Plan } from './steps.ts'
+import type { SimulationPlan } from './steps.ts'
 
 /** Removes steps for as long as the plan still violates the invariant, in halves first and one by one at the end. */
-export async function shrink(simulation: Simulation, plan: Plan, invariant: Invariant): Promise<Plan> {
+export async function shrinkPlan(
+  simulation: Simulation,
+  plan: SimulationPlan,
+  invariant: Invariant
+): Promise<SimulationPlan> {
   let { steps } = plan
   for (let size = Math.ceil(steps.length / 2); size > 0; size = Math.floor(size / 2)) {
     for (let end = steps.length; end > 0; end -= size) {

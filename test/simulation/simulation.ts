@@ -1,18 +1,18 @@
 import type { Device } from './browser/device.ts'
-import { flushTasks, START_TIME } from './clock.ts'
-import { Others } from './desktop-users.ts'
+import { flushTasks, START_TIME_MS } from './clock.ts'
+import { DesktopUsers } from './desktop-users.ts'
 import type { Violation } from './ledger.ts'
 import { Random } from './random.ts'
 import * as screen from './screen.ts'
 import { startSite } from './site.ts'
-import { createShopper, OWNERS, runStep } from './step-runner.ts'
-import type { Plan, User } from './steps.ts'
+import { createShopper, DEVICE_OWNERS, runStep } from './step-runner.ts'
+import type { SimulationPlan, User } from './steps.ts'
 import { World } from './world.ts'
 
 /** Longer than the client's longest delay between retries. */
 const RECOVERY_MS = 80_000
 
-export interface Result {
+export interface SimulationResult {
   violations: Violation[]
   /** One line for each step that had an effect. */
   trace: string[]
@@ -25,25 +25,25 @@ export type Simulation = Awaited<ReturnType<typeof startSimulation>>
 export async function startSimulation() {
   let current: World | undefined
   const realNow = Date.now
-  Date.now = () => current?.clock.now ?? START_TIME
+  Date.now = () => current?.clock.now ?? START_TIME_MS
   const site = await startSite()
-  const others = new Others(site)
-  await others.createAccountsAndLists()
+  const desktopUsers = new DesktopUsers(site)
+  await desktopUsers.createAccountsAndLists()
   const initial = site.backUp()
   const onRejection = (error: unknown) => current?.reportError(error)
   process.on('unhandledRejection', onRejection)
 
   return {
     /** The same plan always gives the same result. With `isVerbose` the trace includes requests. */
-    async run(plan: Plan, isVerbose = false): Promise<Result> {
+    async run(plan: SimulationPlan, isVerbose = false): Promise<SimulationResult> {
       site.restore(initial)
-      const world = new World(site, others, initial, plan)
+      const world = new World(site, desktopUsers, initial, plan)
       current = world
       const trace: string[] = []
       const log = (line: string) => trace.push(`${(world.elapsedMs / 1000).toFixed(2).padStart(9)} s  ${line}`)
       if (isVerbose) world.onRequest = line => log(`      ${line}`)
 
-      for (const [index, device] of world.devices.entries()) await openList(world, device, OWNERS[index] as User)
+      for (const [index, device] of world.devices.entries()) await openList(world, device, DEVICE_OWNERS[index] as User)
       await world.wait(3_000)
       for (const step of plan.steps) {
         world.random = new Random(`${plan.seed} ${step.index}`)
@@ -67,7 +67,12 @@ export async function startSimulation() {
   }
 }
 
-async function openList(world: World, device: Device, user: User, path = world.others.pathOf(1, user)): Promise<void> {
+async function openList(
+  world: World,
+  device: Device,
+  user: User,
+  path = world.desktopUsers.getListPath(1, user)
+): Promise<void> {
   await world.signIn(device, user)
   world.open(device, path)
 }
@@ -82,7 +87,7 @@ async function recover(world: World): Promise<void> {
     for (const device of devices) {
       const { page } = device.activeTab
       const buttons = page
-        ? (['list.js.send', 'list.js.retry'] as const).flatMap(key => screen.findButtons(page, screen.say(key)))
+        ? (['list.js.send', 'list.js.retry'] as const).flatMap(key => screen.findButtons(page, screen.translate(key)))
         : []
       for (const button of buttons) await createShopper(world, device, 'at the end')?.decide(button)
       hasSent ||= buttons.length > 0
@@ -91,12 +96,12 @@ async function recover(world: World): Promise<void> {
     for (const { activeTab } of devices) {
       if (!activeTab.page) continue
       observer.checkConvergence(activeTab.page)
-      notDone.push(...screen.readNotDone(activeTab.page))
+      notDone.push(...screen.readNotDoneKeys(activeTab.page))
     }
   }
 
   for (const device of devices) {
-    for (const realm of device.realms) realm.spare()
+    for (const realm of device.realms) realm.cancelKill()
     device.storage.mode = 'working'
     device.setNetwork('online')
   }

@@ -3,17 +3,17 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { DatabaseSync } from '@photostructure/sqlite'
 import { readConfig } from '../../src/config/config.ts'
-import type { Detail } from '../../src/lists/changes/diff.ts'
+import type { ChangeDetail } from '../../src/lists/changes/diff.ts'
 import { openStore } from '../../src/open-store.ts'
-import { advanceCounters } from '../../src/store/after-restore.ts'
-import { noEvents } from '../../src/store/events.ts'
+import { advanceCountersAfterRestore } from '../../src/store/after-restore.ts'
+import { NOOP_STORE_EVENTS } from '../../src/store/events.ts'
 import '../helper/light-hashes.mjs'
-import { root, serverEnv } from '../helper/processes.ts'
-import { formWith, photo } from '../helper/uploads.ts'
+import { DEFAULT_SERVER_ENV, REPO_ROOT } from '../helper/processes.ts'
+import { buildMultipartForm, createPhoto } from '../helper/uploads.ts'
 import { type HttpRequest, HttpResponse, ORIGIN } from './http.ts'
 
 type Row = Record<string, string | number | null>
-export type Backup = Map<string, Row[]>
+export type DatabaseBackup = Map<string, Row[]>
 
 export interface StoredItem {
   id: number
@@ -28,22 +28,22 @@ export interface StoredChange {
   listId: number
   version: number
   kind: string
-  detail: Detail
+  detail: ChangeDetail
 }
 
-export type Site = Awaited<ReturnType<typeof startSite>>
+export type SimulatedSite = Awaited<ReturnType<typeof startSite>>
 
 /** Starts the built server in this process, on an embedded database that the simulation can read and restore. */
 export async function startSite() {
   const folder = mkdtempSync(join(existsSync('/dev/shm') ? '/dev/shm' : tmpdir(), 'carrinho-simulation-'))
-  const config = readConfig({ ...serverEnv, DATA_DIR: folder, LOGIN_LIMIT: '10000', LOG_LEVEL: 'error' })
-  const { openSite }: typeof import('../../src/server.ts') = await import(`${root}/dist/server.js`)
-  const { app, lifecycle, close } = await openSite(config, process.stderr)
+  const config = readConfig({ ...DEFAULT_SERVER_ENV, DATA_DIR: folder, LOGIN_LIMIT: '10000', LOG_LEVEL: 'error' })
+  const { createWebServer }: typeof import('../../src/server.ts') = await import(`${REPO_ROOT}/dist/server.js`)
+  const { app, serverState, close } = await createWebServer(config, process.stderr)
   await app.ready()
-  lifecycle.serving()
-  const store = await openStore(config, noEvents)
+  serverState.markServing()
+  const store = await openStore(config, NOOP_STORE_EVENTS)
   const database = new DatabaseSync(join(folder, 'carrinho.db'))
-  const picture = await photo({ width: 16, height: 16 })
+  const picture = await createPhoto({ width: 16, height: 16 })
 
   const query = (sql: string, ...params: (string | number | null)[]): Row[] => database.prepare(sql).all(...params)
   // The server's heartbeats are no part of a run. The counters come last, as inserts advance them.
@@ -55,7 +55,7 @@ export async function startSite() {
   function encode(body: HttpRequest['body']): { type: string; body: string | Buffer } | undefined {
     if (!(body instanceof FormData)) return body && { type: 'application/x-www-form-urlencoded', body: String(body) }
     const fields = [...body].flatMap(([name, value]) => (typeof value === 'string' ? [[name, value]] : []))
-    return formWith(Object.fromEntries(fields), [{ bytes: picture }])
+    return buildMultipartForm(Object.fromEntries(fields), [{ bytes: picture }])
   }
 
   return {
@@ -106,9 +106,9 @@ export async function startSite() {
       }))
     },
 
-    backUp: (): Backup => new Map(tables.map(table => [table, query(`select * from ${table}`)])),
+    backUp: (): DatabaseBackup => new Map(tables.map(table => [table, query(`select * from ${table}`)])),
 
-    restore(backup: Backup): void {
+    restore(backup: DatabaseBackup): void {
       database.exec('pragma foreign_keys = off; begin immediate')
       for (const [table, rows] of backup) {
         database.exec(`delete from ${table}`)
@@ -121,7 +121,7 @@ export async function startSite() {
     },
 
     /** The manual's step after a restore. */
-    migrateAfterRestore: () => advanceCounters(store.dialect, () => {}),
+    migrateAfterRestore: () => advanceCountersAfterRestore(store.dialect, () => {}),
 
     async close(): Promise<void> {
       database.close()

@@ -4,36 +4,40 @@ import type { Device } from './browser/device.ts'
 import { LIST_IDS } from './desktop-users.ts'
 import * as screen from './screen.ts'
 import { Shopper } from './shopper.ts'
-import { formatLine, isTap, type Step, USERS, type User } from './steps.ts'
+import { formatLine, isRowAction, type SimulationStep, USERS, type User } from './steps.ts'
 import type { World } from './world.ts'
 
 const HOUR_MS = 3_600_000
 
 /** The users who own the two devices. */
-export const OWNERS = ['Ana', 'Rui'] as const
+export const DEVICE_OWNERS = ['Ana', 'Rui'] as const
 
 /** Returns what happened, or undefined if the step was not possible. */
-export async function runStep(world: World, step: Step): Promise<string | undefined> {
+export async function runStep(world: World, step: SimulationStep): Promise<string | undefined> {
   const device = world.devices[step.device] as Device
-  const onDevice = (await useList(world, device, step)) ?? (await useDevice(world, device, step))
-  return onDevice === undefined ? changeServer(world, step) : `${device.options.name}: ${onDevice}`
+  const onDevice = (await runListStep(world, device, step)) ?? (await runDeviceStep(world, device, step))
+  return onDevice === undefined ? runServerStep(world, step) : `${device.options.name}: ${onDevice}`
 }
 
 export function createShopper(world: World, device: Device, label: string): Shopper | undefined {
   const { page } = device.activeTab
   if (!page || screen.findListId(page) === undefined) return undefined
-  const { ledger, random, others } = world
-  return new Shopper({ device, page, user: others.findUser(page), ledger, random, label })
+  const { ledger, random, desktopUsers } = world
+  return new Shopper({ device, page, user: desktopUsers.findUser(page), ledger, random, label })
 }
 
-async function useList(world: World, device: Device, { kind, name, index }: Step): Promise<string | undefined> {
-  if (!isTap(kind) && !['add', 'clear', 'undo', 'decide'].includes(kind)) return undefined
+async function runListStep(
+  world: World,
+  device: Device,
+  { kind, name, index }: SimulationStep
+): Promise<string | undefined> {
+  if (!isRowAction(kind) && !['add', 'clear', 'undo', 'decide'].includes(kind)) return undefined
   const { page, target } = device.activeTab
   const shopper = createShopper(world, device, `#${index}`)
   if (!page || !shopper) return target === undefined ? returnToList(world, device) : undefined
   if (kind === 'decide') return shopper.decide(world.random.pick(screen.findButtons(page)))
   if (!screen.isWritable(page)) return undefined
-  if (isTap(kind)) return shopper.tap(kind, name)
+  if (isRowAction(kind)) return shopper.tap(kind, name)
   if (kind === 'add') return shopper.add(name)
   return kind === 'clear' ? shopper.clear() : shopper.undo()
 }
@@ -42,20 +46,20 @@ async function returnToList(world: World, device: Device): Promise<string> {
   const user = world.users.get(device) as User
   const needsLogin = device.activeTab.page?.url.pathname === '/login' && device.network.mode === 'online'
   if (needsLogin) await world.signIn(device, user)
-  const listId = LIST_IDS.find(id => world.others.findRole(id, user) !== undefined)
-  const path = listId === undefined ? '/carrinho/' : world.others.pathOf(listId, user)
+  const listId = LIST_IDS.find(id => world.desktopUsers.findRole(id, user) !== undefined)
+  const path = listId === undefined ? '/carrinho/' : world.desktopUsers.getListPath(listId, user)
   world.open(device, path)
   return `${needsLogin ? `sign in as ${user}, ` : ''}open ${path}`
 }
 
-async function useDevice(world: World, device: Device, step: Step): Promise<string | undefined> {
-  const { random, others, site } = world
+async function runDeviceStep(world: World, device: Device, step: SimulationStep): Promise<string | undefined> {
+  const { random, desktopUsers, site } = world
   const { activeTab, storage, worker, network } = device
   const user = world.users.get(device) as User
   const { kind } = step
   switch (kind) {
     case 'open': {
-      const first = others.pathOf(1, user)
+      const first = desktopUsers.getListPath(1, user)
       const path = random.pick([first, first, first, first, `${first}?loja=Lidl`, '/listas/2/', '/listas/ultima', '/'])
       world.open(device, path)
       return `open ${path}`
@@ -69,9 +73,9 @@ async function useDevice(world: World, device: Device, step: Step): Promise<stri
     case 'sign in':
     case 'other account signs in': {
       if (network.mode !== 'online') return undefined
-      const next = kind === 'sign in' ? (OWNERS[step.device] as User) : 'Eva'
+      const next = kind === 'sign in' ? (DEVICE_OWNERS[step.device] as User) : 'Eva'
       await world.signIn(device, next)
-      world.open(device, others.pathOf(1, next))
+      world.open(device, desktopUsers.getListPath(1, next))
       return `sign in as ${next}`
     }
     case 'sign out':
@@ -120,23 +124,25 @@ async function signOut(world: World, device: Device): Promise<string> {
     if (page?.startedAt) page.document.querySelector<HTMLElement>('form[action="/logout"] button')?.click()
     await world.wait(6_000)
   }
-  world.observer.noteAccountChange(device)
+  world.observer.recordAccountChange(device)
   return 'sign out'
 }
 
-async function changeServer(world: World, { kind, name }: Step): Promise<string | undefined> {
-  const { random, others, site, ledger, clock } = world
+async function runServerStep(world: World, { kind, name }: SimulationStep): Promise<string | undefined> {
+  const { random, desktopUsers, site, ledger, clock } = world
   const listId = random.pick([1, 1, 1, 2])
-  const owner = others.getOwner(listId)
+  const owner = desktopUsers.getOwner(listId)
   const member = random.pick(USERS.filter(user => user !== owner)) as User
-  const item = site.items().find(one => one.listId === listId && one.name === name)
+  const item = site.items().find(candidate => candidate.listId === listId && candidate.name === name)
   const post = async (action: string, fields: Record<string, string | number>, description: string) => {
-    await world.change(() => others.post(owner, `/listas/${listId}/${action}`, fields))
+    await world.change(() => desktopUsers.post(owner, `/listas/${listId}/${action}`, fields))
     return `computer: ${description} (list ${listId})`
   }
   const setRole = async (role: string) => {
-    const isRemoved = others.findRole(listId, member) === undefined
-    await world.change(() => (isRemoved ? others.invite(listId, member) : others.setRole(listId, member, role)))
+    const isRemoved = desktopUsers.findRole(listId, member) === undefined
+    await world.change(() =>
+      isRemoved ? desktopUsers.invite(listId, member) : desktopUsers.setRole(listId, member, role)
+    )
     return `computer: ${isRemoved ? `invite ${member}` : `give ${member} the role ${role}`} (list ${listId})`
   }
   switch (kind) {
@@ -155,7 +161,7 @@ async function changeServer(world: World, { kind, name }: Step): Promise<string 
     case 'owner renames':
       return post('nome', { name: `List ${random.below(100)}` }, 'rename')
     case 'owner changes role':
-      return setRole(others.findRole(listId, member) === 'reader' ? 'writer' : 'reader')
+      return setRole(desktopUsers.findRole(listId, member) === 'reader' ? 'writer' : 'reader')
     case 'owner removes member':
       return setRole('none')
     case 'owner hands over':
@@ -169,12 +175,12 @@ async function changeServer(world: World, { kind, name }: Step): Promise<string 
       return '13 hours pass'
     case 'operator backs up':
       world.backup = site.backUp()
-      ledger.noteBackup()
+      ledger.recordBackup()
       return kind
     case 'operator restores':
       site.restore(world.backup)
       await world.change(() => site.migrateAfterRestore())
-      ledger.noteRestore()
+      ledger.recordRestore()
       return kind
     default:
       return undefined

@@ -5,10 +5,10 @@ export const USERS = ['Ana', 'Rui', 'Eva'] as const
 export type User = (typeof USERS)[number]
 
 /** Few names, so that actions collide. None contains another. */
-export const SHOPS = { milk: 'Lidl', eggs: 'Lidl', bread: 'Aldi', jam: '', tea: '', salt: '' }
-export const NAMES = Object.keys(SHOPS) as [string, ...string[]]
+export const SHOP_BY_ITEM_NAME = { milk: 'Lidl', eggs: 'Lidl', bread: 'Aldi', jam: '', tea: '', salt: '' }
+export const ITEM_NAMES = Object.keys(SHOP_BY_ITEM_NAME) as [string, ...string[]]
 
-const TAPS = ['tick', 'more', 'less', 'delete', 'edit', 'photograph'] as const
+const ROW_ACTIONS = ['tick', 'more', 'less', 'delete', 'edit', 'photograph'] as const
 const USER_STEPS = { add: 6, tick: 7, more: 3, less: 1, delete: 3, edit: 1, photograph: 1, clear: 1, undo: 3 }
 const BROWSING_STEPS = { decide: 3, open: 4, 'close tab': 1, 'switch tab': 2, 'sign in': 1, 'network back': 5 }
 /** A run enables only some of these, because one fault often hides another (swarm testing). */
@@ -43,8 +43,8 @@ const COMPANIONS = {
   'operator restores': 'operator backs up'
 } as const
 
-export type Tap = (typeof TAPS)[number]
-export const isTap = (kind: string): kind is Tap => TAPS.includes(kind as Tap)
+export type RowActionKind = (typeof ROW_ACTIONS)[number]
+export const isRowAction = (kind: string): kind is RowActionKind => ROW_ACTIONS.includes(kind as RowActionKind)
 
 type StepKind =
   | keyof typeof USER_STEPS
@@ -53,7 +53,7 @@ type StepKind =
   | (typeof COMPANIONS)[keyof typeof COMPANIONS]
 
 /** A step draws its details from its own seed, so that removing one changes the others as little as possible. */
-export interface Step {
+export interface SimulationStep {
   index: number
   kind: StepKind
   device: number
@@ -63,17 +63,17 @@ export interface Step {
   pauseMs: number
 }
 
-export interface Plan {
+export interface SimulationPlan {
   seed: number
   /** For each device. */
   hasHttps: boolean[]
-  steps: Step[]
+  steps: SimulationStep[]
 }
 
 const STEPS_PER_RUN = 60
 const PAUSES_MS = [30, 60, 120, 400, 1_000, 1_000, 4_000, 4_000, 20_000] as const
 
-export function createPlan(seed: number): Plan {
+export function createPlan(seed: number): SimulationPlan {
   const random = new Random(seed)
   const faults = Object.entries(FAULT_STEPS).filter(([kind]) => random.chance(kind === 'network fault' ? 0.9 : 0.4))
   const companions = faults.flatMap(([kind]) =>
@@ -83,7 +83,7 @@ export function createPlan(seed: number): Plan {
     ([kind, weight]) => Array<StepKind>(weight).fill(kind as StepKind)
   )
   const networks: NetworkMode[] = ['offline', 'offline', ...NETWORK_FAULTS.filter(() => random.chance(0.3))]
-  const names = NAMES.filter((_, index) => index < 2 || random.chance(0.6))
+  const names = ITEM_NAMES.filter((_, index) => index < 2 || random.chance(0.6))
   const secondDeviceShare = random.pick([0.1, 0.5, 0.9])
   const steps = Array.from({ length: STEPS_PER_RUN }, (_, index) => ({
     index,
@@ -98,6 +98,6 @@ export function createPlan(seed: number): Plan {
 
 /** The line that a user types for an item. */
 export function formatLine(name: string, quantity: number): string {
-  const shop = SHOPS[name as keyof typeof SHOPS]
+  const shop = SHOP_BY_ITEM_NAME[name as keyof typeof SHOP_BY_ITEM_NAME]
   return `${quantity > 1 ? `${quantity} ` : ''}${name}${shop && ` @${shop}`}`
 }

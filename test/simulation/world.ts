@@ -1,22 +1,22 @@
 import { inspect } from 'node:util'
 import { Device } from './browser/device.ts'
-import { Clock, START_TIME } from './clock.ts'
-import type { Others } from './desktop-users.ts'
+import { START_TIME_MS, VirtualClock } from './clock.ts'
+import type { DesktopUsers } from './desktop-users.ts'
 import { createRequest, type HttpRequest } from './http.ts'
 import { Ledger } from './ledger.ts'
 import { Observer } from './observer.ts'
 import { Random } from './random.ts'
-import type { Backup, Site } from './site.ts'
-import type { Plan, User } from './steps.ts'
+import type { DatabaseBackup, SimulatedSite } from './site.ts'
+import type { SimulationPlan, User } from './steps.ts'
 
 /** How often the pages are checked while time passes. */
-const CHECK_EVERY_MS = 1_000
+const CHECK_INTERVAL_MS = 1_000
 
 /** The state of one run: the clock, the devices, and the record of what happened. */
 export class World {
-  readonly clock = new Clock()
-  readonly site: Site
-  readonly others: Others
+  readonly clock = new VirtualClock()
+  readonly site: SimulatedSite
+  readonly desktopUsers: DesktopUsers
   readonly ledger: Ledger
   readonly observer: Observer
   readonly devices: Device[]
@@ -24,18 +24,18 @@ export class World {
   readonly users = new Map<Device, User>()
   /** The current step's generator. */
   random: Random
-  backup: Backup
+  backup: DatabaseBackup
   /** Receives a line for each request. */
   onRequest = (_line: string): void => {}
   private writeCount = 0
 
-  constructor(site: Site, others: Others, backup: Backup, plan: Plan) {
+  constructor(site: SimulatedSite, desktopUsers: DesktopUsers, backup: DatabaseBackup, plan: SimulationPlan) {
     this.site = site
-    this.others = others
+    this.desktopUsers = desktopUsers
     this.backup = backup
     this.random = new Random(`${plan.seed} start`)
     this.ledger = new Ledger(site, this.clock)
-    this.observer = new Observer(this.ledger, site, this.clock, others)
+    this.observer = new Observer(this.ledger, site, this.clock, desktopUsers)
     this.devices = plan.hasHttps.map((hasHttps, index) => {
       const name = `phone ${index + 1}`
       return new Device({
@@ -46,13 +46,13 @@ export class World {
         random: () => this.random,
         writeCount: () => this.writeCount,
         reportError: error => this.reportError(error),
-        onPageEnd: page => this.observer.notePageEnd(page)
+        onPageEnd: page => this.observer.recordPageEnd(page)
       })
     })
   }
 
   get elapsedMs(): number {
-    return this.clock.now - START_TIME
+    return this.clock.now - START_TIME_MS
   }
 
   reportError(error: unknown): void {
@@ -61,8 +61,8 @@ export class World {
 
   /** Lets time pass, and checks the pages meanwhile. */
   async wait(durationMs: number): Promise<void> {
-    for (let left = durationMs; left > 0; left -= CHECK_EVERY_MS) {
-      await this.clock.advance(Math.min(left, CHECK_EVERY_MS))
+    for (let remainingMs = durationMs; remainingMs > 0; remainingMs -= CHECK_INTERVAL_MS) {
+      await this.clock.advance(Math.min(remainingMs, CHECK_INTERVAL_MS))
       for (const device of this.devices) this.observer.check(device)
     }
   }
@@ -74,9 +74,9 @@ export class World {
   }
 
   async signIn(device: Device, user: User): Promise<void> {
-    if (this.users.get(device) !== user) this.observer.noteAccountChange(device)
+    if (this.users.get(device) !== user) this.observer.recordAccountChange(device)
     this.users.set(device, user)
-    await this.change(() => this.others.signIn(device.network.cookies, user, device.options.name))
+    await this.change(() => this.desktopUsers.signIn(device.network.cookies, user, device.options.name))
   }
 
   open(device: Device, path: string): void {
@@ -95,7 +95,7 @@ export class World {
     }
     const response = await responding
     const mustRetry = response.status === 401 || response.content.includes('"error":"csrf"')
-    if (action && !isReplay && !mustRetry) ledger.judge(action)
+    if (action && !isReplay && !mustRetry) ledger.evaluateOutcome(action)
     const isConfirmation = action?.isFulfilled && !mustRetry
     const detail = request.method === 'POST' ? ` ${request.body} → ${response.content.slice(0, 300)}` : ''
     this.onRequest(`${deviceName}: ${response.status} ${request.method} ${new URL(request.url).pathname}${detail}`)

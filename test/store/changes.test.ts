@@ -1,25 +1,33 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import type { Outcome } from '../../src/lists/changes/change-log.ts'
-import { readDetail } from '../../src/lists/changes/diff.ts'
-import { addItem, cases, content, forEachEngine, removeItem, twoStores } from '../helper.ts'
+import type { ChangeOutcome } from '../../src/lists/changes/change-log.ts'
+import { parseChangeDetail } from '../../src/lists/changes/diff.ts'
+import {
+  applyAddChange,
+  applyRemoveChange,
+  buildItemContent,
+  forEachEngine,
+  scaledCaseCount,
+  sharedTwoStores
+} from '../helper.ts'
 
-const ROUNDS = cases(30)
+const ROUNDS = scaledCaseCount(30)
 
 forEachEngine('numbered changes', engine => {
-  const site = twoStores(engine)
-  const milk = content({ note: 'meio gordo' })
-  const asked = (actorId: number, key: string, digest = 'd') => ({ actorId, key, digest, at: Date.now() })
-  const told = (outcome: Outcome<{ status: string }>) => ({
+  const site = sharedTwoStores(engine)
+  const milk = buildItemContent({ note: 'meio gordo' })
+  const changeRequest = (actorId: number, key: string, digest = 'd') => ({ actorId, key, digest, at: Date.now() })
+  const summarise = (outcome: ChangeOutcome<{ status: string }>) => ({
     status: outcome.status,
     found: 'detail' in outcome && outcome.detail.items.length > 0
   })
   const add = async (accountId: number, key: string, item = milk, server: 0 | 1 = 0) =>
-    told(await addItem(site.stores[server], site.works[server], asked(accountId, key), item))
+    summarise(await applyAddChange(site.stores[server], site.dbSessions[server], changeRequest(accountId, key), item))
   const remove = async (accountId: number, key: string, id: number, server: 0 | 1 = 0) =>
-    told(await removeItem(site.stores[server], site.works[server], asked(accountId, key), id))
-  const all = (accountId: number) => site.stores[1].items.newest(site.works[1], accountId, 1000)
-  const history = async (accountId: number) => {
+    summarise(await applyRemoveChange(site.stores[server], site.dbSessions[server], changeRequest(accountId, key), id))
+  const listItems = (accountId: number) =>
+    site.stores[1].items.findNewestOnFirstList(site.dbSessions[1], accountId, 1000)
+  const readChangeLog = async (accountId: number) => {
     const rows = await site.database.query(
       `select c.version, c.kind, c.change_key, c.item_id, c.detail, l.version as latest from changes c
        join lists l on l.id = c.list_id where l.first_of = ${accountId} order by c.version`
@@ -31,13 +39,13 @@ forEachEngine('numbered changes', engine => {
     const account = await site.addAccount()
     assert.deepEqual(await add(account, 'k1'), { status: 'done', found: true })
     assert.deepEqual(await add(account, 'k2'), { status: 'done', found: true })
-    const rows = await history(account)
+    const rows = await readChangeLog(account)
     assert.deepEqual(
       rows.map(row => row.version),
       [1, 2]
     )
     assert.equal(rows[0]?.latest, 2)
-    const ids = (await all(account)).map(item => item.id).reverse()
+    const ids = (await listItems(account)).map(item => item.id).reverse()
     assert.deepEqual(
       rows.map(row => Number((row as { item_id?: unknown }).item_id)),
       ids
@@ -48,17 +56,17 @@ forEachEngine('numbered changes', engine => {
     const account = await site.addAccount()
     await add(account, 'k')
     assert.deepEqual(await add(account, 'k', milk, 1), { status: 'already', found: true })
-    assert.equal((await all(account)).length, 1)
-    assert.equal((await history(account)).length, 1)
+    assert.equal((await listItems(account)).length, 1)
+    assert.equal((await readChangeLog(account)).length, 1)
   })
 
   test('of one key and another content are refused', async () => {
     const account = await site.addAccount()
     await add(account, 'k')
-    const other = await addItem(site.stores[1], site.works[1], asked(account, 'k', 'e'), milk)
+    const other = await applyAddChange(site.stores[1], site.dbSessions[1], changeRequest(account, 'k', 'e'), milk)
     assert.equal(other.status, 'reused')
-    assert.equal((await all(account)).length, 1)
-    assert.equal((await history(account))[0]?.latest, 1)
+    assert.equal((await listItems(account)).length, 1)
+    assert.equal((await readChangeLog(account))[0]?.latest, 1)
   })
 
   test('of two accounts may have the same key', async () => {
@@ -68,7 +76,7 @@ forEachEngine('numbered changes', engine => {
 
   test('that remove keep what they took away, and say whether it was there', async () => {
     const account = await site.addAccount()
-    const odd = content({
+    const trickyItem = buildItemContent({
       type: '🥑 "aspas"',
       thousandths: 9_999_000,
       unit: 'çã',
@@ -76,13 +84,13 @@ forEachEngine('numbered changes', engine => {
       note: 'uma\nduas',
       uid: 'u-1'
     })
-    await add(account, 'k', odd)
-    const [item] = await all(account)
+    await add(account, 'k', trickyItem)
+    const [item] = await listItems(account)
     assert.deepEqual(await remove(account, 'r', item?.id ?? 0), { status: 'done', found: true })
     assert.deepEqual(await remove(account, 'r', item?.id ?? 0, 1), { status: 'already', found: true })
     assert.deepEqual(await remove(account, 'again', item?.id ?? 0), { status: 'done', found: false })
-    assert.deepEqual(await all(account), [])
-    const rows = (await history(account)) as unknown as {
+    assert.deepEqual(await listItems(account), [])
+    const rows = (await readChangeLog(account)) as unknown as {
       version: number
       kind: string
       item_id: unknown
@@ -93,19 +101,19 @@ forEachEngine('numbered changes', engine => {
       [1, 2, 3]
     )
     const [added, removed] = rows.map(row =>
-      readDetail({ kind: row.kind, itemId: Number(row.item_id), detail: row.detail ?? null })
+      parseChangeDetail({ kind: row.kind, itemId: Number(row.item_id), detail: row.detail ?? null })
     )
-    assert.deepEqual(added, { items: [{ id: item?.id, before: null, after: odd }] })
-    assert.deepEqual(removed, { items: [{ id: item?.id, before: odd, after: null }] })
+    assert.deepEqual(added, { items: [{ id: item?.id, before: null, after: trickyItem }] })
+    assert.deepEqual(removed, { items: [{ id: item?.id, before: trickyItem, after: null }] })
     assert.equal(rows[2]?.detail, null)
   })
 
   test("never reach another account's items", async () => {
-    const [owner, stranger] = [await site.addAccount(), await site.addAccount()]
+    const [owner, otherAccount] = [await site.addAccount(), await site.addAccount()]
     await add(owner, 'k')
-    const [item] = await all(owner)
-    assert.deepEqual(await remove(stranger, 'r', item?.id ?? 0), { status: 'done', found: false })
-    assert.equal((await all(owner)).length, 1)
+    const [item] = await listItems(owner)
+    assert.deepEqual(await remove(otherAccount, 'r', item?.id ?? 0), { status: 'done', found: false })
+    assert.equal((await listItems(owner)).length, 1)
   })
 
   test('that fail leave no number, no key and no item', async () => {
@@ -114,7 +122,7 @@ forEachEngine('numbered changes', engine => {
     await assert.rejects(add(account, 'k', { ...milk, type: null as never }))
     assert.deepEqual(await add(account, 'k'), { status: 'done', found: true })
     assert.deepEqual(
-      (await history(account)).map(row => row.version),
+      (await readChangeLog(account)).map(row => row.version),
       [1, 2]
     )
   })
@@ -124,26 +132,26 @@ forEachEngine('numbered changes', engine => {
     await site.database.query(
       `insert into compras (id_cliente, tipo, quantidade, local) values (${account}, 'Pão', 1, 'Padaria')`
     )
-    const [item] = await all(account)
+    const [item] = await listItems(account)
     assert.equal(item?.type, 'Pão')
     assert.equal((await remove(account, 'r', item.id)).found, true)
-    assert.deepEqual(await all(account), [])
+    assert.deepEqual(await listItems(account), [])
   })
 
   describe('by two writers on two servers', () => {
     test('are numbered without gaps, and become visible in their order', async () => {
       const account = await site.addAccount()
-      const seen: number[] = []
+      const versions: number[] = []
       let isWriting = true
-      const follow = (async () => {
+      const follower = (async () => {
         for (let isLastRead = false; !isLastRead; ) {
           // Decided before the query: only one that starts after the last commit is sure to see it.
           isLastRead = !isWriting
           const rows = await site.database.query(
             `select c.version from changes c join lists l on l.id = c.list_id
-             where l.first_of = ${account} and c.version > ${seen.at(-1) ?? 0} order by c.version`
+             where l.first_of = ${account} and c.version > ${versions.at(-1) ?? 0} order by c.version`
           )
-          seen.push(...rows.map(row => Number(row.version)))
+          versions.push(...rows.map(row => Number(row.version)))
         }
       })()
       const writer = async (server: 0 | 1) => {
@@ -155,13 +163,13 @@ forEachEngine('numbered changes', engine => {
         await Promise.all([writer(0), writer(1)])
       } finally {
         isWriting = false
-        await follow
+        await follower
       }
       assert.deepEqual(
-        seen,
+        versions,
         Array.from({ length: 120 }, (_, i) => i + 1)
       )
-      assert.equal((await all(account)).length, 120)
+      assert.equal((await listItems(account)).length, 120)
     })
 
     test(`with one key are one change, ${ROUNDS} times out of ${ROUNDS}`, async () => {
@@ -169,8 +177,8 @@ forEachEngine('numbered changes', engine => {
         const account = await site.addAccount()
         const outcomes = await Promise.all(([0, 1, 0, 1, 0, 1] as const).map(server => add(account, 'k', milk, server)))
         assert.deepEqual(outcomes.map(outcome => outcome.status).sort(), [...Array(5).fill('already'), 'done'])
-        assert.equal((await all(account)).length, 1)
-        assert.equal((await history(account)).length, 1)
+        assert.equal((await listItems(account)).length, 1)
+        assert.equal((await readChangeLog(account)).length, 1)
       }
     })
 
@@ -178,13 +186,13 @@ forEachEngine('numbered changes', engine => {
       const account = await site.addAccount()
       for (let round = 0; round < ROUNDS; round++) {
         await add(account, `k${round}`)
-        const [item] = await all(account)
+        const [item] = await listItems(account)
         const outcomes = await Promise.all(
           ([0, 1] as const).map(server => remove(account, `r${round}-${server}`, item?.id ?? 0, server))
         )
         assert.deepEqual(outcomes.map(outcome => outcome.found).sort(), [false, true])
       }
-      const rows = await history(account)
+      const rows = await readChangeLog(account)
       assert.deepEqual(
         rows.map(row => row.version),
         rows.map((_, i) => i + 1)

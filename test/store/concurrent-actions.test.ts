@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { before, test } from 'node:test'
-import { type ListAccess, ownList } from '../../src/lists/access.ts'
-import { family, thing, versionOf } from '../helper/list-fixtures.ts'
-import { cases, forEachEngine } from '../helper.ts'
+import { createOwnerAccess, type ListAccess } from '../../src/lists/access.ts'
+import { buildItem, getChangeVersion, twoServerFixture } from '../helper/list-fixtures.ts'
+import { forEachEngine, scaledCaseCount } from '../helper.ts'
 
 /** Two devices do something to one item of a list: 2 Leite, the second of which was added a moment ago. */
 const actions = ['tick', 'untick', 'edit', 'plus', 'delete', 'undo', 'move', 'clear'] as const
@@ -13,7 +13,7 @@ type Action = (typeof actions)[number]
  * nothing of it. ✓: in the basket. →: on the other list. A and B: the first one's name for it, and the second one's. Undo
  * takes back the second Leite. Where something is unticked or cleared the item is in the basket to begin with.
  */
-const expected: Record<Action, Record<Action, [found: string, told?: string]>> = {
+const expected: Record<Action, Record<Action, [state: string, result?: string]>> = {
   tick: {
     tick: ['✓Leite 2'],
     untick: ['Leite 2'],
@@ -96,118 +96,119 @@ const expected: Record<Action, Record<Action, [found: string, told?: string]>> =
   }
 }
 
-const ROUNDS = cases(3)
+const ROUNDS = scaledCaseCount(3)
 
 forEachEngine('two devices and one item', engine => {
-  const { one, two, site, add, item, names, make } = family(engine)
+  const { deviceA, deviceB, site, add, getItem, describeItems, createList } = twoServerFixture(engine)
   let where: ListAccess
   let other: ListAccess
 
   before(async () => {
-    where = ownList(await site.addAccount())
-    other = await make(where.ownerId, 'Outra')
+    where = createOwnerAccess(await site.addAccount())
+    other = await createList(where.ownerId, 'Outra')
   })
 
-  interface Seen {
+  interface ItemSnapshot {
     id: number
     version: number
     /** The change that added one more. */
-    last: number
+    incrementVersion: number
   }
 
-  const begin = async (isDone: boolean): Promise<Seen> => {
-    const [id = 0] = await add(where, thing('Leite', { thousandths: 1000 }))
-    if (isDone) await one.carts.tick(one.db, where, { done: [id] })
-    const last = versionOf(await two.carts.adjust(two.db, where, id, 1000))
-    return { id, last, version: (await item(where, id)).version }
+  const addTestItem = async (isDone: boolean): Promise<ItemSnapshot> => {
+    const [id = 0] = await add(where, buildItem('Leite', { thousandths: 1000 }))
+    if (isDone) await deviceA.itemService.tick(deviceA.db, where, { done: [id] })
+    const incrementVersion = getChangeVersion(await deviceB.itemService.adjust(deviceB.db, where, id, 1000))
+    return { id, incrementVersion, version: (await getItem(where, id)).version }
   }
 
   /** What the device is told, where that is more than that it was done. */
   const act = async (
     action: Action,
-    device: typeof one,
+    device: typeof deviceA,
     letter: string,
-    { id, version, last }: Seen
+    { id, version, incrementVersion }: ItemSnapshot
   ): Promise<string> => {
-    const { carts, history, db } = device
-    const answer = await {
-      tick: () => carts.tick(db, where, { done: [id] }),
-      untick: () => carts.tick(db, where, { open: [id] }),
-      edit: () => carts.edit(db, where, id, { type: { seen: 'Leite', value: `Leite ${letter}` } }),
-      plus: () => carts.adjust(db, where, id, 1000),
-      delete: () => carts.removeItems(db, where, [id]),
-      undo: () => history.undo(db, where, last),
-      move: () => carts.move(db, where, [id], other.id),
-      clear: () => carts.clear(db, where, [{ id, version }])
+    const { itemService, history, db } = device
+    const result = await {
+      tick: () => itemService.tick(db, where, { done: [id] }),
+      untick: () => itemService.tick(db, where, { open: [id] }),
+      edit: () => itemService.edit(db, where, id, { type: { seen: 'Leite', value: `Leite ${letter}` } }),
+      plus: () => itemService.adjust(db, where, id, 1000),
+      delete: () => itemService.removeItems(db, where, [id]),
+      undo: () => history.undo(db, where, incrementVersion),
+      move: () => itemService.move(db, where, [id], other.id),
+      clear: () => itemService.clear(db, where, [{ id, version }])
     }[action]()
-    if (answer.status === 'notThere' || ('found' in answer && !answer.found)) return 'missing'
-    if ('missing' in answer && answer.missing.length > 0) return 'missing'
-    if ('kept' in answer && (answer.kept as number[]).length > 0) return 'kept'
-    return answer.status === 'done' ? 'done' : answer.status
+    if (result.status === 'notThere' || ('found' in result && !result.found)) return 'missing'
+    if ('missing' in result && result.missing.length > 0) return 'missing'
+    if ('kept' in result && (result.kept as number[]).length > 0) return 'kept'
+    return result.status === 'done' ? 'done' : result.status
   }
 
-  const found = async () => [...(await names(where)), ...(await names(other)).map(name => `→${name}`)].join()
+  const readState = async () =>
+    [...(await describeItems(where)), ...(await describeItems(other)).map(name => `→${name}`)].join()
 
-  const end = async ({ id }: Seen) => {
-    for (const list of [where, other]) await one.carts.removeItems(one.db, list, [id])
-    assert.equal(await found(), '')
+  const cleanUp = async ({ id }: ItemSnapshot) => {
+    for (const list of [where, other]) await deviceA.itemService.removeItems(deviceA.db, list, [id])
+    assert.equal(await readState(), '')
   }
 
-  const isDoneFor = (...pair: Action[]) => pair.some(action => action === 'untick' || action === 'clear')
+  const needsTickedItem = (...pair: Action[]) => pair.some(action => action === 'untick' || action === 'clear')
 
   for (const first of actions) {
     test(`${first}, then whatever else`, async () => {
       for (const second of actions) {
-        const seen = await begin(isDoneFor(first, second))
-        assert.equal(await act(first, one, 'A', seen), 'done', `${first} before ${second}`)
-        const told = await act(second, two, 'B', seen)
-        const [state, answer = 'done'] = expected[first][second]
-        assert.deepEqual([await found(), told], [state, answer], `${first}, then ${second}`)
-        await end(seen)
+        const snapshot = await addTestItem(needsTickedItem(first, second))
+        assert.equal(await act(first, deviceA, 'A', snapshot), 'done', `${first} before ${second}`)
+        const secondResult = await act(second, deviceB, 'B', snapshot)
+        const [state, expectedResult = 'done'] = expected[first][second]
+        assert.deepEqual([await readState(), secondResult], [state, expectedResult], `${first}, then ${second}`)
+        await cleanUp(snapshot)
       }
     })
 
     test(`${first}, and whatever else at the same moment, come to one of the two orders`, async () => {
       for (const second of actions.slice(actions.indexOf(first))) {
         for (let round = 0; round < ROUNDS; round++) {
-          const seen = await begin(isDoneFor(first, second))
-          const [a, b] = await Promise.all([act(first, one, 'A', seen), act(second, two, 'B', seen)])
-          const [state, told = 'done'] = expected[first][second]
-          const [otherState, otherTold = 'done'] = expected[second][first]
+          const snapshot = await addTestItem(needsTickedItem(first, second))
+          const [a, b] = await Promise.all([act(first, deviceA, 'A', snapshot), act(second, deviceB, 'B', snapshot)])
+          const [state, secondResult = 'done'] = expected[first][second]
+          const [otherState, firstResult = 'done'] = expected[second][first]
           const swapped = otherState.replace(/[AB]/, letter => (letter === 'A' ? 'B' : 'A'))
           const orders = [
-            [state, 'done', told],
-            [swapped, otherTold, 'done']
+            [state, 'done', secondResult],
+            [swapped, firstResult, 'done']
           ].map(String)
-          const came = String([await found(), a, b])
-          assert.ok(orders.includes(came), `${first} and ${second}: ${came}, expected ${orders.join(' or ')}`)
-          await end(seen)
+          const actual = String([await readState(), a, b])
+          assert.ok(orders.includes(actual), `${first} and ${second}: ${actual}, expected ${orders.join(' or ')}`)
+          await cleanUp(snapshot)
         }
       }
     })
   }
 
   test('what one brings back as another touches it is touched, or was not there yet', async () => {
-    const afterwards: Record<string, string> = {
+    const statesAfterRestore: Record<string, string> = {
       tick: '✓Leite 2',
       edit: 'Leite B 2',
       plus: 'Leite 3',
       delete: '',
       move: '→Leite 2'
     }
-    for (const [action, state] of Object.entries(afterwards)) {
+    for (const [action, state] of Object.entries(statesAfterRestore)) {
       for (let round = 0; round < 2 * ROUNDS; round++) {
-        const seen = await begin(false)
-        const removal = versionOf(await one.carts.removeItems(one.db, where, [seen.id]))
-        const [back, told] = await Promise.all([
-          one.history.undo(one.db, where, removal),
-          act(action as Action, two, 'B', seen)
+        const snapshot = await addTestItem(false)
+        const removal = getChangeVersion(await deviceA.itemService.removeItems(deviceA.db, where, [snapshot.id]))
+        const [undone, secondResult] = await Promise.all([
+          deviceA.history.undo(deviceA.db, where, removal),
+          act(action as Action, deviceB, 'B', snapshot)
         ])
-        assert.equal(back.status, 'done')
+        assert.equal(undone.status, 'done')
         const orders = [String([state, 'done']), String(['Leite 2', 'missing'])]
-        const came = String([await found(), told])
-        assert.ok(orders.includes(came), `${action}: ${came}, expected ${orders.join(' or ')}`)
-        await end(seen)
+        const actual = String([await readState(), secondResult])
+        assert.ok(orders.includes(actual), `${action}: ${actual}, expected ${orders.join(' or ')}`)
+        await cleanUp(snapshot)
       }
     }
   })

@@ -1,62 +1,63 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { before, describe, test } from 'node:test'
-import { noPasswordOf } from '../../src/accounts/queries.ts'
+import { buildNoPasswordMarker } from '../../src/accounts/queries.ts'
 import { readConfig } from '../../src/config/config.ts'
-import { listRows, type OpenList } from '../../src/lists/changes/list-writer.ts'
+import { type LockedList, listWriter } from '../../src/lists/changes/list-writer.ts'
 import { openStore, type Store } from '../../src/open-store.ts'
-import { overdue, prune } from '../../src/pruning.ts'
+import { getPruneCutoffs, pruneExpiredData } from '../../src/pruning.ts'
 import type { Db, DbSession } from '../../src/store/db-session.ts'
-import { noEvents } from '../../src/store/events.ts'
+import { NOOP_STORE_EVENTS } from '../../src/store/events.ts'
 import { migrate } from '../../src/store/migrations/migrate.ts'
 import {
-  addItem,
-  content,
+  applyAddChange,
+  applyRemoveChange,
+  buildItemContent,
+  createTestDatabase,
   forEveryEngine,
-  freshDatabase,
-  patiently,
-  removeItem,
-  sessionSecret,
-  twoStores
+  scaledTimeout,
+  sharedTwoStores,
+  TEST_SESSION_SECRET
 } from '../helper.ts'
 
 const DAY_MS = 86_400_000
 
 /** One contract, three databases: whatever the store promises holds on each of them. */
 forEveryEngine('the store', engine => {
-  const site = twoStores(engine)
+  const site = sharedTwoStores(engine)
   let store: Store
   let db: DbSession
   before(() => {
     store = site.stores[0]
-    db = site.works[0]
+    db = site.dbSessions[0]
   })
-  const milk = (accountId: number) => ({ accountId, ...content() })
-  const all = (accountId: number) => store.items.newest(db, accountId, 1000)
-  const asked = (actorId: number, key: string = randomUUID(), at = Date.now()) => ({
+  const milk = (accountId: number) => ({ accountId, ...buildItemContent() })
+  const listItems = (accountId: number) => store.items.findNewestOnFirstList(db, accountId, 1000)
+  const changeRequest = (actorId: number, key: string = randomUUID(), at = Date.now()) => ({
     actorId,
     key,
     digest: 'd',
     at
   })
-  const add = ({ accountId, ...item }: ReturnType<typeof milk>) => addItem(store, db, asked(accountId), item)
+  const add = ({ accountId, ...item }: ReturnType<typeof milk>) =>
+    applyAddChange(store, db, changeRequest(accountId), item)
   const remove = async (accountId: number, id: number) => {
-    const outcome = await removeItem(store, db, asked(accountId), id)
+    const outcome = await applyRemoveChange(store, db, changeRequest(accountId), id)
     return 'detail' in outcome && outcome.detail.items.length > 0
   }
 
   describe('the schema', () => {
     test('is at the version this release knows after a migration, and stays there after another', async () => {
-      const { found, known } = await store.schema(db)
+      const { found, known } = await store.readSchemaVersion(db)
       assert.equal(found, known)
       assert.deepEqual((await migrate(store.dialect)).applied, [])
     })
 
     test('is at version 0 in an empty database', async t => {
-      const { env } = await freshDatabase(t, engine, { migrate: false })
-      const empty = await openStore(readConfig({ ...env, SESSION_SECRET: sessionSecret }), noEvents)
+      const { env } = await createTestDatabase(t, engine, { migrate: false })
+      const empty = await openStore(readConfig({ ...env, SESSION_SECRET: TEST_SESSION_SECRET }), NOOP_STORE_EVENTS)
       t.after(() => empty.dialect.close(0))
-      assert.equal((await empty.schema(empty.begin())).found, 0)
+      assert.equal((await empty.readSchemaVersion(empty.createSession())).found, 0)
     })
   })
 
@@ -87,7 +88,12 @@ forEveryEngine('the store', engine => {
     test('are counted, with those that have no hash', async () => {
       const before = await store.accounts.count(db)
       await store.accounts.add(db, { name: 'P', email: 'p@x.pt', emailKey: 'p@x.pt', password: 'plain' })
-      await store.accounts.add(db, { name: 'O', email: 'o@x.pt', emailKey: 'o@x.pt', password: noPasswordOf('a') })
+      await store.accounts.add(db, {
+        name: 'O',
+        email: 'o@x.pt',
+        emailKey: 'o@x.pt',
+        password: buildNoPasswordMarker('a')
+      })
       const after = await store.accounts.count(db)
       assert.equal(after.accounts, before.accounts + 2)
       assert.equal(after.plaintext, before.plaintext + 1)
@@ -108,7 +114,7 @@ forEveryEngine('the store', engine => {
       await store.openIdLogins.removeAll(db, ana)
       assert.equal(await store.openIdLogins.findAccount(db, 'a'), undefined)
       assert.deepEqual(
-        [await store.openIdLogins.isJoined(db, ana), await store.openIdLogins.isJoined(db, rui)],
+        [await store.openIdLogins.isLinked(db, ana), await store.openIdLogins.isLinked(db, rui)],
         [false, true]
       )
     })
@@ -118,46 +124,46 @@ forEveryEngine('the store', engine => {
     test('come back as they went in, whatever is in them', async () => {
       const accountId = await site.addAccount()
       for (const type of [`"; drop table compras; --`, '<script>', '🥑🇵🇹👩‍🍳', 'מלפפון', "L'eau", '\\', '100%_', 'ñ́']) {
-        const odd = content({
+        const trickyItem = buildItemContent({
           type,
           thousandths: 9_999_000,
           shop: type,
           note: type,
           unit: [...type].slice(0, 12).join('')
         })
-        await add({ accountId, ...odd })
-        const [item] = await store.items.newest(db, accountId, 1)
-        assert.deepEqual({ ...item, id: 0, version: 0 }, { id: 0, version: 0, quantity: 9999, ...odd })
+        await add({ accountId, ...trickyItem })
+        const [item] = await store.items.findNewestOnFirstList(db, accountId, 1)
+        assert.deepEqual({ ...item, id: 0, version: 0 }, { id: 0, version: 0, quantity: 9999, ...trickyItem })
       }
     })
 
     test('of 140 characters outside the basic plane fit', async () => {
       const accountId = await site.addAccount()
       const type = '🥑'.repeat(140)
-      await add({ accountId, ...content({ type, shop: type, note: '🥑'.repeat(500), unit: '🥑'.repeat(12) }) })
-      assert.equal((await all(accountId))[0]?.type, type)
+      await add({ accountId, ...buildItemContent({ type, shop: type, note: '🥑'.repeat(500), unit: '🥑'.repeat(12) }) })
+      assert.equal((await listItems(accountId))[0]?.type, type)
     })
 
     test('are listed in pages, each once, the newest first', async () => {
       const accountId = await site.addAccount()
       for (let i = 0; i < 25; i++) await add({ ...milk(accountId), thousandths: 1000 * i + 1 })
-      const everything = await all(accountId)
+      const everything = await listItems(accountId)
       assert.deepEqual(
         everything.map(item => item.quantity),
         Array.from({ length: 25 }, (_, i) => 25 - i)
       )
-      const first = await store.items.newest(db, accountId, 10)
-      const second = await store.items.newest(db, accountId, 10, first.at(-1)?.id ?? 0)
+      const first = await store.items.findNewestOnFirstList(db, accountId, 10)
+      const second = await store.items.findNewestOnFirstList(db, accountId, 10, first.at(-1)?.id ?? 0)
       assert.deepEqual([...first, ...second], everything.slice(0, 20))
     })
 
     test('are removed by their owner only', async () => {
-      const [owner, stranger] = [await site.addAccount(), await site.addAccount()]
+      const [owner, otherAccount] = [await site.addAccount(), await site.addAccount()]
       await add(milk(owner))
-      const [item] = await all(owner)
+      const [item] = await listItems(owner)
       assert.ok(item)
-      assert.equal(await remove(stranger, item.id), false)
-      assert.equal((await all(owner)).length, 1)
+      assert.equal(await remove(otherAccount, item.id), false)
+      assert.equal((await listItems(owner)).length, 1)
       assert.equal(await remove(owner, item.id), true)
       assert.equal(await remove(owner, item.id), false)
     })
@@ -199,16 +205,16 @@ forEveryEngine('the store', engine => {
     })
 
     test('of a customer are ended, all but one, or all', async () => {
-      const [mine, other] = [await site.addAccount(), await site.addAccount()]
-      for (const id of ['a', 'b', 'c']) await store.sessions.add(db, session(mine, `mine-${id}`))
+      const [account, other] = [await site.addAccount(), await site.addAccount()]
+      for (const id of ['a', 'b', 'c']) await store.sessions.add(db, session(account, `mine-${id}`))
       await store.sessions.add(db, session(other, 'other-a'))
-      assert.equal(await store.sessions.removeAll(db, mine, 'mine-b'), 2)
-      const left = await store.sessions.list(db, mine, Date.now())
+      assert.equal(await store.sessions.removeAll(db, account, 'mine-b'), 2)
+      const remaining = await store.sessions.list(db, account, Date.now())
       assert.deepEqual(
-        left.map(row => row.idHash),
+        remaining.map(row => row.idHash),
         ['mine-b']
       )
-      assert.equal(await store.sessions.removeAll(db, mine), 1)
+      assert.equal(await store.sessions.removeAll(db, account), 1)
       assert.equal((await store.sessions.list(db, other, Date.now())).length, 1)
     })
   })
@@ -223,24 +229,26 @@ forEveryEngine('the store', engine => {
         await store.loginFailures.add(db, { id: `f${id}`, subject: 's', failedAt })
       }
       await store.loginFailures.add(db, { id: 'f4', subject: 'S', failedAt: 400 })
-      const times = async (subjects: [string, string?], since: number, limit: number) =>
-        (await store.loginFailures.latest(db, subjects, { since, until: 400 }, limit)).map(({ failedAt }) => failedAt)
-      assert.deepEqual(await times(['s'], 100, 10), [300, 200])
-      assert.deepEqual(await times(['s'], 0, 1), [300])
-      assert.deepEqual(await times(['s', 'S'], 0, 10), [400, 300, 200, 100])
+      const failureTimes = async (subjects: [string, string?], since: number, limit: number) =>
+        (await store.loginFailures.listRecent(db, subjects, { since, until: 400 }, limit)).map(
+          ({ failedAt }) => failedAt
+        )
+      assert.deepEqual(await failureTimes(['s'], 100, 10), [300, 200])
+      assert.deepEqual(await failureTimes(['s'], 0, 1), [300])
+      assert.deepEqual(await failureTimes(['s', 'S'], 0, 10), [400, 300, 200, 100])
       await store.loginFailures.add(db, { id: 'f5', subject: 's', failedAt: 401 })
-      assert.deepEqual(await times(['s'], 0, 10), [300, 200, 100], 'none after the span')
+      assert.deepEqual(await failureTimes(['s'], 0, 10), [300, 200, 100], 'none after the span')
     })
   })
 
   describe('servers', () => {
-    const row = (id: string, seenAt: number, more = {}) => ({
+    const row = (id: string, seenAt: number, overrides = {}) => ({
       id,
       name: 'web01',
       address: '',
       release: '1.0.0',
       seenAt,
-      ...more
+      ...overrides
     })
 
     test('have one row each, which they keep fresh and take along', async () => {
@@ -251,8 +259,8 @@ forEveryEngine('the store', engine => {
       await store.servers.heartbeat(db, row('A', since))
       await store.servers.heartbeat(db, row('gone', since - 1))
       await store.servers.heartbeat(db, row('b', since + 1, { name: 'web02', address: '[::1]:5000' }))
-      assert.deepEqual((await store.servers.seenSince(db, since)).map(({ id }) => id).sort(), ['A', 'a', 'b'])
-      assert.deepEqual((await store.servers.seenSince(db, since))[0], {
+      assert.deepEqual((await store.servers.findSeenSince(db, since)).map(({ id }) => id).sort(), ['A', 'a', 'b'])
+      assert.deepEqual((await store.servers.findSeenSince(db, since))[0], {
         id: 'b',
         name: 'web02',
         address: '[::1]:5000',
@@ -261,14 +269,14 @@ forEveryEngine('the store', engine => {
       })
       await store.servers.remove(db, 'b')
       await store.servers.remove(db, 'b')
-      assert.equal((await store.servers.seenSince(db, since)).length, 2)
+      assert.equal((await store.servers.findSeenSince(db, since)).length, 2)
     })
   })
 
   describe('pruning', () => {
     test('removes what is past its time, in batches, and nothing else', async () => {
       const now = Date.now() + 100 * DAY_MS
-      const limits = overdue(now)
+      const limits = getPruneCutoffs(now)
       const accountId = await site.addAccount()
       const session = { accountId, createdAt: 1, lastSeenAt: 2, madeOn: 'w', userAgent: '', address: '' }
       for (let i = 0; i < 250; i++) {
@@ -279,7 +287,7 @@ forEveryEngine('the store', engine => {
         ['old', limits.changes - 1],
         ['kept', limits.changes]
       ] as const) {
-        await addItem(store, db, asked(accountId, key, createdAt), content())
+        await applyAddChange(store, db, changeRequest(accountId, key, createdAt), buildItemContent())
       }
       await store.loginFailures.add(db, { id: 'old', subject: 'p', failedAt: limits.loginFailures - 1 })
       await store.loginFailures.add(db, { id: 'kept', subject: 'p', failedAt: limits.loginFailures })
@@ -294,21 +302,23 @@ forEveryEngine('the store', engine => {
         await store.tokens.add(db, { ...token, id, hash: id, lastUsedAt: null, forgetAt })
       }
 
-      assert.ok((await prune(store, now)) >= 253)
-      assert.equal(await prune(store, now), 0)
+      assert.ok((await pruneExpiredData(store, now)) >= 253)
+      assert.equal(await pruneExpiredData(store, now), 0)
       assert.equal(await store.sessions.findLive(db, 'old-0', 0), undefined)
       assert.ok(await store.sessions.findLive(db, 'kept', 0))
-      const again = async (key: string) => (await addItem(store, db, asked(accountId, key), content())).status
-      assert.equal(await again('kept'), 'already')
-      assert.equal(await again('old'), 'done')
+      const replay = async (key: string) =>
+        (await applyAddChange(store, db, changeRequest(accountId, key), buildItemContent())).status
+      assert.equal(await replay('kept'), 'already')
+      assert.equal(await replay('old'), 'done')
       assert.equal(await store.tokens.findByHash(db, 'old-token'), undefined)
       assert.ok(await store.tokens.findByHash(db, 'kept-token'))
-      const ids = (await store.servers.seenSince(db, limits.servers - 1)).map(({ id }) => id)
+      const ids = (await store.servers.findSeenSince(db, limits.servers - 1)).map(({ id }) => id)
       assert.deepEqual(ids, ['kept-server'])
-      assert.deepEqual(await store.loginFailures.latest(db, ['p'], { since: 0, until: Number.MAX_SAFE_INTEGER }, 10), [
-        { id: 'kept', subject: 'p', failedAt: limits.loginFailures }
-      ])
-      assert.equal((await all(accountId)).length, 3)
+      assert.deepEqual(
+        await store.loginFailures.listRecent(db, ['p'], { since: 0, until: Number.MAX_SAFE_INTEGER }, 10),
+        [{ id: 'kept', subject: 'p', failedAt: limits.loginFailures }]
+      )
+      assert.equal((await listItems(accountId)).length, 3)
     })
   })
 
@@ -346,33 +356,38 @@ forEveryEngine('the store', engine => {
           await store.accounts.setPassword(tx, 1, 'x')
           throw failure
         })
-      for (let time = 0; time < 30; time++) await assert.rejects(fail(), failure)
+      for (let attempt = 0; attempt < 30; attempt++) await assert.rejects(fail(), failure)
     })
 
     // The embedded database has one writer at a time.
     if (engine === 'sqlite') return
     test('on two lists do not wait for each other, in a table of some hundred rows', async () => {
-      const change = (session: DbSession, actorId: number, act: (tx: Db, list: OpenList) => Promise<unknown>) =>
-        store.changes.decide(session, asked(actorId), { ownerId: actorId, id: 'first' }, async (tx, list) => {
-          await act(tx, list)
-          return { kind: 'tick', detail: { items: [] } }
-        })
+      const change = (session: DbSession, actorId: number, apply: (tx: Db, list: LockedList) => Promise<unknown>) =>
+        store.changes.applyToList(
+          session,
+          changeRequest(actorId),
+          { ownerId: actorId, id: 'first' },
+          async (tx, list) => {
+            await apply(tx, list)
+            return { kind: 'tick', detail: { items: [] } }
+          }
+        )
       const accounts: number[] = []
       for (let n = 0; n < 10; n++) accounts.push(await site.addAccount())
       for (const id of accounts) {
         await change(db, id, async (tx, list) => {
-          await listRows.add(
+          await listWriter.add(
             tx,
             list,
-            Array.from({ length: 20 }, () => content())
+            Array.from({ length: 20 }, () => buildItemContent())
           )
         })
       }
       const [ana, rui] = accounts as [number, number]
-      const touchAll = async (tx: Db, list: OpenList) => {
-        const items = await listRows.all(tx, list)
+      const touchAll = async (tx: Db, list: LockedList) => {
+        const items = await listWriter.findAll(tx, list)
         assert.equal(items.length, 20)
-        await listRows.tick(
+        await listWriter.tick(
           tx,
           list,
           items.map(({ id }) => id),
@@ -381,7 +396,7 @@ forEveryEngine('the store', engine => {
       }
       await change(db, ana, async (tx, list) => {
         await touchAll(tx, list)
-        const { status } = await change(store.begin(Number(patiently(5000))), rui, touchAll)
+        const { status } = await change(store.createSession(Number(scaledTimeout(5000))), rui, touchAll)
         assert.equal(status, 'done', 'while the other list is held')
       })
     })
@@ -389,14 +404,14 @@ forEveryEngine('the store', engine => {
 
   describe('a session on the database', () => {
     test('counts round trips and names the node', async () => {
-      const own = store.begin()
-      await store.items.newest(own, 1, 1)
-      await store.items.newest(own, 1, 1)
-      assert.equal(own.roundTrips, 2)
-      assert.ok(own.node)
-      assert.ok(own.databaseMs > 0)
-      const info = await store.dialect.nodeInfo(20_000)
-      assert.equal(info.node, own.node)
+      const session = store.createSession()
+      await store.items.findNewestOnFirstList(session, 1, 1)
+      await store.items.findNewestOnFirstList(session, 1, 1)
+      assert.equal(session.roundTrips, 2)
+      assert.ok(session.node)
+      assert.ok(session.databaseMs > 0)
+      const info = await store.dialect.fetchNodeInfo(20_000)
+      assert.equal(info.node, session.node)
       assert.equal(info.role, 'primary')
     })
 
@@ -404,11 +419,11 @@ forEveryEngine('the store', engine => {
     if (engine === 'sqlite') return
     test('work past its deadline is refused as unavailable, and runs nothing', async () => {
       const accountId = await site.addAccount()
-      const late = store.begin(0)
-      await assert.rejects(addItem(store, late, asked(accountId), content()), {
+      const expired = store.createSession(0)
+      await assert.rejects(applyAddChange(store, expired, changeRequest(accountId), buildItemContent()), {
         code: 'database_unavailable'
       })
-      assert.deepEqual(await all(accountId), [])
+      assert.deepEqual(await listItems(accountId), [])
     })
   })
 })

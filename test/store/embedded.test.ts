@@ -4,30 +4,30 @@ import { join } from 'node:path'
 import { describe, test } from 'node:test'
 import { promisify } from 'node:util'
 import semver from 'semver'
-import { readDatabaseConfig } from '../../src/config/config.ts'
+import { readAdminCommandConfig } from '../../src/config/config.ts'
 import { openDialect } from '../../src/open-store.ts'
-import { noEvents } from '../../src/store/events.ts'
-import { networkDrive } from '../helper/network-drive.ts'
+import { NOOP_STORE_EVENTS } from '../../src/store/events.ts'
+import { mountFakeNetworkDrive } from '../helper/network-drive.ts'
 import {
-  childEnv,
-  cliFile,
-  freshDatabase,
-  ownProcess,
-  root,
+  buildChildEnv,
+  CLI_PATH,
+  createTempFolder,
+  createTestDatabase,
+  needsOwnProcess,
+  REPO_ROOT,
   type Scope,
   skipUnlessInCi,
-  skipWithoutFuse,
-  tempFolder
+  skipWithoutFuse
 } from '../helper.ts'
 
-const open = async (t: Scope, folder: string) => {
-  const dialect = await openDialect(readDatabaseConfig({ DATA_DIR: folder }), noEvents)
+const openEmbedded = async (t: Scope, folder: string) => {
+  const dialect = await openDialect(readAdminCommandConfig({ DATA_DIR: folder }), NOOP_STORE_EVENTS)
   t.after(() => dialect.close(0))
   return dialect
 }
 
 /** Adds rows one by one, and copies the log into the file after each. */
-const WRITER = `
+const WRITER_SCRIPT = `
   import { connect } from './src/store/drivers/sqlite-connection.ts'
   const [file, name, count] = process.argv.slice(1)
   const connection = connect(file, 60_000)
@@ -38,29 +38,31 @@ const WRITER = `
 `
 
 describe('the embedded database', () => {
-  test('loses nothing that two processes write while both copy the log into the file', ownProcess, async t => {
-    const database = await freshDatabase(t, 'sqlite')
+  test('loses nothing that two processes write while both copy the log into the file', needsOwnProcess, async t => {
+    const database = await createTestDatabase(t, 'sqlite')
     const folder = String(database.env.DATA_DIR)
-    const dialect = await open(t, folder)
-    await dialect.migrator.exclusively(
+    const dialect = await openEmbedded(t, folder)
+    await dialect.migrator.withMigrationLock(
       () => {},
       run => run('create table rows (writer text, n integer)')
     )
-    const rows = 500
-    const args = ['--import', './scripts/typescript.mjs', '--input-type=module', '-e', WRITER]
+    const rowCount = 500
+    const args = ['--import', './scripts/typescript.mjs', '--input-type=module', '-e', WRITER_SCRIPT]
     await Promise.all(
       ['one', 'two'].map(name =>
-        promisify(execFile)(process.execPath, [...args, join(folder, 'carrinho.db'), name, String(rows)], { cwd: root })
+        promisify(execFile)(process.execPath, [...args, join(folder, 'carrinho.db'), name, String(rowCount)], {
+          cwd: REPO_ROOT
+        })
       )
     )
-    const found = await database.query(
+    const counts = await database.query(
       'select writer, count(distinct n) as n from rows group by writer order by writer'
     )
     assert.deepEqual(
-      found.map(({ writer, n }) => [writer, n]),
+      counts.map(({ writer, n }) => [writer, n]),
       [
-        ['one', rows],
-        ['two', rows]
+        ['one', rowCount],
+        ['two', rowCount]
       ]
     )
     assert.deepEqual(
@@ -70,30 +72,30 @@ describe('the embedded database', () => {
   })
 
   test('is of a version in which two connections that copy the log at one moment do not reset it', async t => {
-    const { version } = await (await open(t, await tempFolder(t))).nodeInfo(1000)
+    const { version } = await (await openEmbedded(t, await createTempFolder(t))).fetchNodeInfo(1000)
     assert.ok(semver.gte(version, '3.51.3'), version)
   })
 
   test('has what it acknowledged on the disk, also where the system’s flush stops at the drive’s memory (macOS)', async t => {
-    const dialect = await open(t, await tempFolder(t))
+    const dialect = await openEmbedded(t, await createTempFolder(t))
     const settings = 'select s.synchronous, f.fullfsync from pragma_synchronous s, pragma_fullfsync f'
-    assert.deepEqual(await dialect.migrator.inspect(run => run(settings)), [[2, 1]])
+    assert.deepEqual(await dialect.migrator.withConnection(run => run(settings)), [[2, 1]])
   })
 
   const skip = skipUnlessInCi(skipWithoutFuse()) ?? false
   test('is refused on a network drive, in words', { skip }, async t => {
-    const folder = await networkDrive(t)
-    await assert.rejects(open(t, folder), {
+    const folder = await mountFakeNetworkDrive(t)
+    await assert.rejects(openEmbedded(t, folder), {
       name: 'ConfigError',
       message: `DATA_DIR: ${folder} is on a network drive (fuse.sshfs), where SQLite loses writes, expects a folder on a disk of this machine`
     })
   })
 
   test('opens in a chroot, where no /proc says what a folder is on', { skip }, async t => {
-    const DATA_DIR = await tempFolder(t)
+    const DATA_DIR = await createTempFolder(t)
     const withoutProc = ['--mount', 'sh', '-c', 'mount --bind "$DATA_DIR" /proc && exec "$@"', 'sh']
-    const { stdout } = await promisify(execFile)('unshare', [...withoutProc, process.execPath, cliFile, 'status'], {
-      env: childEnv({ DATA_DIR })
+    const { stdout } = await promisify(execFile)('unshare', [...withoutProc, process.execPath, CLI_PATH, 'status'], {
+      env: buildChildEnv({ DATA_DIR })
     })
     assert.match(stdout, /^accounts: 0$/m)
   })

@@ -3,24 +3,24 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { test } from 'node:test'
 import { gunzipSync } from 'node:zlib'
-import { backUp } from '../../src/store/drivers/sqlite-file.ts'
-import { freshDatabase, migrate, root, tempFolder } from '../helper.ts'
+import { backUpSqliteDatabase } from '../../src/store/drivers/sqlite-file.ts'
+import { createTempFolder, createTestDatabase, migrate, REPO_ROOT } from '../helper.ts'
 
 /** `test/store/release-0.1.0` has the files of its server that was stopped in order: one account, three items. */
 test('the embedded database of release 0.1.0, which left what it wrote in the -wal as it stopped, is copied whole and opens whole', async t => {
-  const database = await freshDatabase(t, 'sqlite')
+  const database = await createTestDatabase(t, 'sqlite')
   const file = join(String(database.env.DATA_DIR), 'carrinho.db')
   mkdirSync(dirname(file))
   for (const name of ['carrinho.db', 'carrinho.db-wal']) {
-    const kept = readFileSync(join(root, 'test/store/release-0.1.0', `${name}.gz`))
-    writeFileSync(join(dirname(file), name), gunzipSync(kept))
+    const compressed = readFileSync(join(REPO_ROOT, 'test/store/release-0.1.0', `${name}.gz`))
+    writeFileSync(join(dirname(file), name), gunzipSync(compressed))
   }
-  const { accounts, items } = backUp(file, join(await tempFolder(t), 'copy.db'))
+  const { accounts, items } = backUpSqliteDatabase(file, join(await createTempFolder(t), 'copy.db'))
   assert.deepEqual({ accounts, items }, { accounts: 1, items: 3 })
   await migrate(database.env)
-  const found = await database.query('select tipo from compras order by id_compras')
+  const rows = await database.query('select tipo from compras order by id_compras')
   assert.deepEqual(
-    found.map(({ tipo }) => tipo),
+    rows.map(({ tipo }) => tipo),
     ['Laranjas', 'Pão', 'Leite']
   )
 })

@@ -1,55 +1,55 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { foldName } from '../../src/lists/items/known-names.ts'
-import { shopRules } from '../../src/lists/shops/service.ts'
-import { fold } from '../../src/shared/text.ts'
+import { foldItemName } from '../../src/lists/items/known-names.ts'
+import { createShopService } from '../../src/lists/shops/service.ts'
+import { foldText } from '../../src/shared/text.ts'
 import { migrate } from '../../src/store/migrations/migrate.ts'
-import { forEachEngine, twoStores } from '../helper.ts'
+import { forEachEngine, sharedTwoStores } from '../helper.ts'
 
 /** As a release folded them that took these signs for others. */
-const keys = [...'ßæœøłđðþı‘ʼ′`„−'].map(sign => `a${sign}b 1`)
-const shopKeys = [...keys, ...[...'’“”‐–—'].map(sign => `a${sign}b 1`)]
+const keys = [...'ßæœøłđðþı‘ʼ′`„−'].map(char => `a${char}b 1`)
+const shopKeys = [...keys, ...[...'’“”‐–—'].map(char => `a${char}b 1`)]
 
 forEachEngine('keys of names that an older release folded', engine => {
-  const site = twoStores(engine)
+  const site = sharedTwoStores(engine)
 
   test('are found under what those names are folded to now, and where both are there the one that has it stays', async () => {
     const { database } = site
     const [store] = site.stores
-    const text = (value: string) => `'${value.replace(/'/g, "''")}'`
-    const remember = (account: number, key: string, name: string) =>
+    const sqlString = (value: string) => `'${value.replace(/'/g, "''")}'`
+    const insertSuggestion = (account: number, key: string, name: string) =>
       database.query(
         `insert into remembered (account_id, folded, name, shop, unit, thousandths, score, bought_at)
-         values (${account}, ${text(key)}, ${text(name)}, '', '', 1000, 1, 1)`
+         values (${account}, ${sqlString(key)}, ${sqlString(name)}, '', '', 1000, 1, 1)`
       )
-    const order = (account: number, key: string, names: string[]) =>
+    const insertShopOrder = (account: number, key: string, names: string[]) =>
       database.query(
         `insert into shop_orders (account_id, shop, name, ordered, by_hand, trips, learns, version)
-         values (${account}, ${text(key)}, ${text(key)}, ${text(JSON.stringify({ shop: key, names }))}, 1, '[]', 1, 1)`
+         values (${account}, ${sqlString(key)}, ${sqlString(key)}, ${sqlString(JSON.stringify({ shop: key, names }))}, 1, '[]', 1, 1)`
       )
-    for (const [index, key] of keys.entries()) await remember(100 + index, key, key)
-    for (const [index, key] of shopKeys.entries()) await order(100 + index, key, ['pão', 'mel'])
-    await remember(1, 'weißbier', 'Weißbier')
-    await remember(1, 'weissbier', 'Weissbier')
-    await remember(1, 'leite', 'Leite')
+    for (const [index, key] of keys.entries()) await insertSuggestion(100 + index, key, key)
+    for (const [index, key] of shopKeys.entries()) await insertShopOrder(100 + index, key, ['pão', 'mel'])
+    await insertSuggestion(1, 'weißbier', 'Weißbier')
+    await insertSuggestion(1, 'weissbier', 'Weissbier')
+    await insertSuggestion(1, 'leite', 'Leite')
 
     await database.query('delete from schema_migrations where version = 12')
     assert.deepEqual((await migrate(store.dialect)).applied, ['0012-signs-that-look-alike'])
 
-    const all = async (table: string, key: string) =>
+    const readKeys = async (table: string, key: string) =>
       (await database.query(`select ${key} from ${table} where account_id >= 100 order by account_id`)).map(
         row => row[key]
       )
-    assert.deepEqual(await all('remembered', 'folded'), keys.map(foldName))
-    assert.deepEqual(await all('shop_orders', 'shop'), shopKeys.map(fold))
+    assert.deepEqual(await readKeys('remembered', 'folded'), keys.map(foldItemName))
+    assert.deepEqual(await readKeys('shop_orders', 'shop'), shopKeys.map(foldText))
     const names = await database.query('select name from remembered where account_id = 1 order by folded')
     assert.deepEqual(
       names.map(({ name }) => name),
       ['Leite', 'Weissbier']
     )
-    const shops = shopRules(store)
+    const shops = createShopService(store)
     for (const [index, key] of shopKeys.entries()) {
-      assert.deepEqual((await shops.one(store.begin(), 100 + index, key))?.names, ['pão', 'mel'], key)
+      assert.deepEqual((await shops.findShop(store.createSession(), 100 + index, key))?.names, ['pão', 'mel'], key)
     }
   })
 })

@@ -1,29 +1,29 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { type ListAccess, ownList } from '../../src/lists/access.ts'
-import { family, thing } from '../helper/list-fixtures.ts'
-import { content, forEachEngine } from '../helper.ts'
+import { createOwnerAccess, type ListAccess } from '../../src/lists/access.ts'
+import { buildItem, twoServerFixture } from '../helper/list-fixtures.ts'
+import { buildItemContent, forEachEngine } from '../helper.ts'
 
 forEachEngine('what is done to items', engine => {
-  const { site, one, two, add, view, item, listWith } = family(engine)
+  const { site, deviceA, deviceB, add, view, getItem, createAccountWithItems } = twoServerFixture(engine)
 
   test('an item is ticked off and made to buy again, which says what it shall be', async () => {
-    const { where, ids } = await listWith('Leite')
+    const { access, ids } = await createAccountWithItems('Leite')
     const [id = 0] = ids
-    const done = await one.carts.tick(one.db, where, { done: [id] })
+    const done = await deviceA.itemService.tick(deviceA.db, access, { done: [id] })
     assert.deepEqual({ ...done, listId: 0 }, { status: 'done', listId: 0, version: 2, missing: [] })
-    const ticked = await item(where, id)
+    const ticked = await getItem(access, id)
     assert.ok(ticked.doneAt)
     assert.equal(ticked.version, 2)
-    await two.carts.tick(two.db, where, { done: [id] })
-    assert.deepEqual(await item(where, id), ticked, 'what is ticked already stays as it is')
-    await two.carts.tick(two.db, where, { open: [id] })
-    assert.equal((await item(where, id)).doneAt, null)
+    await deviceB.itemService.tick(deviceB.db, access, { done: [id] })
+    assert.deepEqual(await getItem(access, id), ticked, 'what is ticked already stays as it is')
+    await deviceB.itemService.tick(deviceB.db, access, { open: [id] })
+    assert.equal((await getItem(access, id)).doneAt, null)
   })
 
   if (engine === 'mariadb') {
     test('a number that is taken, as Galera may give one out, is followed by the next: of lists and of items', async () => {
-      const earlier = await listWith('a')
+      const earlier = await createAccountWithItems('a')
       const { query } = site.database
       // What is counted outlives the statement that fails.
       await query('create table tries (n int not null) engine = MyISAM')
@@ -37,13 +37,14 @@ forEachEngine('what is done to items', engine => {
             insert into tries values (1);
             if (select count(*) from tries) < 4 then set new.${id} = (select min(${id}) from ${table}); end if;
           end`)
-          const fresh: ListAccess = ownList(await site.addAccount())
-          const where = table === 'lists' ? fresh : earlier.where
-          await add(where, thing('Leite'))
-          if (table === 'compras') await one.carts.addItems(one.db, where, [thing('Sal'), thing('Alho')])
+          const fresh: ListAccess = createOwnerAccess(await site.addAccount())
+          const where = table === 'lists' ? fresh : earlier.access
+          await add(where, buildItem('Leite'))
+          if (table === 'compras')
+            await deviceA.itemService.addItems(deviceA.db, where, [buildItem('Sal'), buildItem('Alho')])
           await query('drop trigger number_taken')
-          const there = (await view(where)).items.map(({ type }) => type)
-          assert.deepEqual(there, table === 'lists' ? ['Leite'] : ['Alho', 'Sal', 'Leite', 'a'])
+          const itemNames = (await view(where)).items.map(({ type }) => type)
+          assert.deepEqual(itemNames, table === 'lists' ? ['Leite'] : ['Alho', 'Sal', 'Leite', 'a'])
         }
       } finally {
         await query('drop trigger if exists number_taken')
@@ -53,12 +54,12 @@ forEachEngine('what is done to items', engine => {
   }
 
   test('many are ticked at once; those that are not there are told', async () => {
-    const { where, ids } = await listWith('a', 'b', 'c', 'd')
+    const { access, ids } = await createAccountWithItems('a', 'b', 'c', 'd')
     const [a = 0, b = 0, c = 0, d = 0] = ids
-    await one.carts.tick(one.db, where, { done: [c] })
-    const outcome = await one.carts.tick(one.db, where, { done: [a, b, 999_999], open: [c] })
+    await deviceA.itemService.tick(deviceA.db, access, { done: [c] })
+    const outcome = await deviceA.itemService.tick(deviceA.db, access, { done: [a, b, 999_999], open: [c] })
     assert.deepEqual('missing' in outcome && outcome.missing, [999_999])
-    const { items, list } = await view(where)
+    const { items, list } = await view(access)
     assert.deepEqual(
       items.map(({ type }) => type),
       ['d', 'c', 'b', 'a']
@@ -68,153 +69,173 @@ forEachEngine('what is done to items', engine => {
       [b, a]
     )
     assert.equal(list.version, 3)
-    assert.equal((await item(where, d)).version, 1)
+    assert.equal((await getItem(access, d)).version, 1)
   })
 
   test('a tick that is sent again is done once, by whichever server', async () => {
-    const { where, ids } = await listWith('Leite')
+    const { access, ids } = await createAccountWithItems('Leite')
     const [id = 0] = ids
-    const first = await one.carts.tick(one.db, where, { done: [id] }, 'key')
-    await one.carts.tick(one.db, where, { open: [id] })
-    const again = await two.carts.tick(two.db, where, { done: [id] }, 'key')
-    assert.deepEqual(again, { ...first, status: 'already' })
-    assert.equal((await item(where, id)).doneAt, null)
-    assert.deepEqual(await two.carts.tick(two.db, where, { open: [id] }, 'key'), { status: 'reused' })
+    const first = await deviceA.itemService.tick(deviceA.db, access, { done: [id] }, 'key')
+    await deviceA.itemService.tick(deviceA.db, access, { open: [id] })
+    const replay = await deviceB.itemService.tick(deviceB.db, access, { done: [id] }, 'key')
+    assert.deepEqual(replay, { ...first, status: 'already' })
+    assert.equal((await getItem(access, id)).doneAt, null)
+    assert.deepEqual(await deviceB.itemService.tick(deviceB.db, access, { open: [id] }, 'key'), { status: 'reused' })
   })
 
   test('plus and minus are deltas: both of two count', async () => {
-    const { where, ids } = await listWith('Leite')
+    const { access, ids } = await createAccountWithItems('Leite')
     const [id = 0] = ids
     for (let round = 0; round < 10; round++) {
       await Promise.all([
-        one.carts.adjust(one.db, where, id, 1000),
-        two.carts.adjust(two.db, where, id, 1000),
-        two.carts.adjust(two.db, where, id, -500)
+        deviceA.itemService.adjust(deviceA.db, access, id, 1000),
+        deviceB.itemService.adjust(deviceB.db, access, id, 1000),
+        deviceB.itemService.adjust(deviceB.db, access, id, -500)
       ])
     }
-    const { thousandths, quantity } = await item(where, id)
+    const { thousandths, quantity } = await getItem(access, id)
     assert.deepEqual({ thousandths, quantity }, { thousandths: 17_000, quantity: 17 })
-    const outcome = await one.carts.adjust(one.db, where, id, -1)
+    const outcome = await deviceA.itemService.adjust(deviceA.db, access, id, -1)
     assert.equal('thousandths' in outcome && outcome.thousandths, 16_999)
     const rows = await site.database.query(`select quantidade from compras where id_compras = ${id}`)
     assert.equal(Number(rows[0]?.quantidade), 17, 'the guide’s column is the quantity rounded up')
   })
 
   test('a quantity stays above nothing and within 9999', async () => {
-    const { where, ids } = await listWith('Leite')
+    const { access, ids } = await createAccountWithItems('Leite')
     const [id = 0] = ids
     for (const delta of [-2000, 9_997_001, -1e12]) {
-      assert.deepEqual(await one.carts.adjust(one.db, where, id, delta, 'k'), { status: 'outOfBounds' })
+      assert.deepEqual(await deviceA.itemService.adjust(deviceA.db, access, id, delta, 'k'), { status: 'outOfBounds' })
     }
-    assert.equal((await one.carts.adjust(one.db, where, id, -1999, 'k')).status, 'done', 'the key was not used up')
-    assert.equal((await item(where, id)).thousandths, 1)
-    assert.equal((await one.carts.adjust(one.db, where, id, 9_998_999)).status, 'done')
+    assert.equal(
+      (await deviceA.itemService.adjust(deviceA.db, access, id, -1999, 'k')).status,
+      'done',
+      'the key was not used up'
+    )
+    assert.equal((await getItem(access, id)).thousandths, 1)
+    assert.equal((await deviceA.itemService.adjust(deviceA.db, access, id, 9_998_999)).status, 'done')
     assert.deepEqual(
-      { ...(await item(where, id)), version: 0 },
-      { ...content(), id, version: 0, quantity: 9999, shop: 'Praça', thousandths: 9_999_000 }
+      { ...(await getItem(access, id)), version: 0 },
+      { ...buildItemContent(), id, version: 0, quantity: 9999, shop: 'Praça', thousandths: 9_999_000 }
     )
   })
 
   test('a row of the guide’s application is counted on from its whole number', async () => {
-    const { where } = await listWith()
+    const { access } = await createAccountWithItems()
     await site.database.query(
-      `insert into compras (id_cliente, tipo, quantidade, local) values (${where.ownerId}, 'Pão', 3, 'Padaria')`
+      `insert into compras (id_cliente, tipo, quantidade, local) values (${access.ownerId}, 'Pão', 3, 'Padaria')`
     )
-    const { items, list } = await view(where)
+    const { items, list } = await view(access)
     assert.equal(list.version, 0)
     const [bread] = items
     assert.equal(bread?.thousandths, 3000)
-    const outcome = await one.carts.adjust(one.db, where, bread.id, 250)
+    const outcome = await deviceA.itemService.adjust(deviceA.db, access, bread.id, 250)
     assert.equal('thousandths' in outcome && outcome.thousandths, 3250)
-    assert.equal((await item(where, bread.id)).quantity, 4)
+    assert.equal((await getItem(access, bread.id)).quantity, 4)
   })
 
   test('what is removed meanwhile is missing, and nothing comes back', async () => {
-    const { where, ids } = await listWith('Leite')
+    const { access, ids } = await createAccountWithItems('Leite')
     const [id = 0] = ids
-    await two.carts.removeItems(two.db, where, [id])
-    const ticked = await one.carts.tick(one.db, where, { done: [id] })
+    await deviceB.itemService.removeItems(deviceB.db, access, [id])
+    const ticked = await deviceA.itemService.tick(deviceA.db, access, { done: [id] })
     assert.deepEqual('missing' in ticked && ticked.missing, [id])
-    const adjusted = await one.carts.adjust(one.db, where, id, 1000)
+    const adjusted = await deviceA.itemService.adjust(deviceA.db, access, id, 1000)
     assert.equal('found' in adjusted && adjusted.found, false)
-    assert.deepEqual((await view(where)).items, [])
+    assert.deepEqual((await view(access)).items, [])
   })
 
   test('clearing takes exactly what was seen: what was unticked or changed meanwhile stays', async () => {
-    const { where, ids } = await listWith('a', 'b', 'c', 'd', 'e')
+    const { access, ids } = await createAccountWithItems('a', 'b', 'c', 'd', 'e')
     const [a = 0, b = 0, c = 0, d = 0, e = 0] = ids
-    await one.carts.tick(one.db, where, { done: [a, b, c, d] })
-    const seen = (await view(where)).items.filter(({ doneAt }) => doneAt !== null)
-    await two.carts.tick(two.db, where, { open: [b] })
-    await two.carts.adjust(two.db, where, c, 1000)
-    await two.carts.tick(two.db, where, { done: [e] })
-    const outcome = await one.carts.clear(one.db, where, seen, 'k')
+    await deviceA.itemService.tick(deviceA.db, access, { done: [a, b, c, d] })
+    const snapshot = (await view(access)).items.filter(({ doneAt }) => doneAt !== null)
+    await deviceB.itemService.tick(deviceB.db, access, { open: [b] })
+    await deviceB.itemService.adjust(deviceB.db, access, c, 1000)
+    await deviceB.itemService.tick(deviceB.db, access, { done: [e] })
+    const outcome = await deviceA.itemService.clear(deviceA.db, access, snapshot, 'k')
     assert.deepEqual('removed' in outcome && [outcome.removed.toSorted(), outcome.kept.toSorted()], [
       [a, d],
       [b, c]
     ])
-    assert.deepEqual((await view(where)).items.map(({ id }) => id).sort(), [b, c, e].sort())
-    assert.deepEqual(await two.carts.clear(two.db, where, seen, 'k'), { ...outcome, status: 'already' })
+    assert.deepEqual((await view(access)).items.map(({ id }) => id).sort(), [b, c, e].sort())
+    assert.deepEqual(await deviceB.itemService.clear(deviceB.db, access, snapshot, 'k'), {
+      ...outcome,
+      status: 'already'
+    })
   })
 
   test('clearing what is as nobody saw it, or is gone, uses no number of the list, and is the same each time', async () => {
-    const { where, ids } = await listWith('a', 'b')
+    const { access, ids } = await createAccountWithItems('a', 'b')
     const [a = 0, b = 0] = ids
-    await one.carts.tick(one.db, where, { done: [a, b] })
-    const seen = (await view(where)).items
-    await two.carts.adjust(two.db, where, a, 1000)
-    await two.carts.removeItems(two.db, where, [b])
-    const { version } = (await view(where)).list
-    for (const { carts, db } of [one, two]) {
-      assert.deepEqual(await carts.clear(db, where, seen, 'k'), { status: 'nothing', kept: [a], missing: [b] })
+    await deviceA.itemService.tick(deviceA.db, access, { done: [a, b] })
+    const snapshot = (await view(access)).items
+    await deviceB.itemService.adjust(deviceB.db, access, a, 1000)
+    await deviceB.itemService.removeItems(deviceB.db, access, [b])
+    const { version } = (await view(access)).list
+    for (const { itemService, db } of [deviceA, deviceB]) {
+      assert.deepEqual(await itemService.clear(db, access, snapshot, 'k'), {
+        status: 'nothing',
+        kept: [a],
+        missing: [b]
+      })
     }
-    assert.deepEqual(await one.carts.clear(one.db, where, [], 'none'), { status: 'nothing', kept: [], missing: [] })
-    assert.equal((await view(where)).list.version, version)
+    assert.deepEqual(await deviceA.itemService.clear(deviceA.db, access, [], 'none'), {
+      status: 'nothing',
+      kept: [],
+      missing: []
+    })
+    assert.equal((await view(access)).list.version, version)
     // The key is free, and what was cleared with one is told, although nothing of it is there.
-    const now = (await view(where)).items
-    const cleared = await one.carts.clear(one.db, where, now, 'k')
+    const current = (await view(access)).items
+    const cleared = await deviceA.itemService.clear(deviceA.db, access, current, 'k')
     assert.equal(cleared.status, 'done')
-    assert.deepEqual(await two.carts.clear(two.db, where, now, 'k'), { ...cleared, status: 'already' })
-    assert.equal((await view(where)).list.version, version + 1)
+    assert.deepEqual(await deviceB.itemService.clear(deviceB.db, access, current, 'k'), {
+      ...cleared,
+      status: 'already'
+    })
+    assert.equal((await view(access)).list.version, version + 1)
   })
 
   test('nobody reaches the items of another', async () => {
-    const { where, ids } = await listWith('Leite')
+    const { access, ids } = await createAccountWithItems('Leite')
     const [id = 0] = ids
-    const stranger: ListAccess = ownList(await site.addAccount())
-    const { list } = await view(where)
-    const before = await item(where, id)
-    for (const place of [stranger, { ...stranger, id: list.id }]) {
-      await one.carts.tick(one.db, place, { done: [id] })
-      await one.carts.tick(one.db, place, { done: [id, 5] })
-      await one.carts.adjust(one.db, place, id, 1000)
-      await one.carts.removeItems(one.db, place, [id])
-      await one.carts.removeItems(one.db, place, [id, 5])
-      await one.carts.clear(one.db, place, [before])
-      assert.equal(await one.carts.find(one.db, place, id), undefined)
+    const otherAccount: ListAccess = createOwnerAccess(await site.addAccount())
+    const { list } = await view(access)
+    const before = await getItem(access, id)
+    for (const access of [otherAccount, { ...otherAccount, id: list.id }]) {
+      await deviceA.itemService.tick(deviceA.db, access, { done: [id] })
+      await deviceA.itemService.tick(deviceA.db, access, { done: [id, 5] })
+      await deviceA.itemService.adjust(deviceA.db, access, id, 1000)
+      await deviceA.itemService.removeItems(deviceA.db, access, [id])
+      await deviceA.itemService.removeItems(deviceA.db, access, [id, 5])
+      await deviceA.itemService.clear(deviceA.db, access, [before])
+      assert.equal(await deviceA.itemService.find(deviceA.db, access, id), undefined)
     }
-    assert.deepEqual(await one.carts.tick(one.db, { ...stranger, id: list.id }, { done: [id] }), { status: 'noList' })
-    assert.equal(await one.carts.view(one.db, { ...stranger, id: list.id }), undefined)
-    assert.deepEqual(await item(where, id), before)
+    assert.deepEqual(await deviceA.itemService.tick(deviceA.db, { ...otherAccount, id: list.id }, { done: [id] }), {
+      status: 'noList'
+    })
+    assert.equal(await deviceA.itemService.findListView(deviceA.db, { ...otherAccount, id: list.id }), undefined)
+    assert.deepEqual(await getItem(access, id), before)
   })
 
   test('the first list is the same by its own number', async () => {
-    const { where, ids } = await listWith('Leite')
+    const { access, ids } = await createAccountWithItems('Leite')
     const [id = 0] = ids
-    const { list } = await view(where)
-    const byNumber = { ...where, id: list.id }
-    const outcome = await one.carts.tick(one.db, byNumber, { done: [id] })
+    const { list } = await view(access)
+    const byId = { ...access, id: list.id }
+    const outcome = await deviceA.itemService.tick(deviceA.db, byId, { done: [id] })
     assert.deepEqual('missing' in outcome && outcome.missing, [])
-    assert.deepEqual(await view(byNumber), await view(where))
-    assert.deepEqual(await view({ ...where, id: 0 }), await view(where))
+    assert.deepEqual(await view(byId), await view(access))
+    assert.deepEqual(await view({ ...access, id: 0 }), await view(access))
   })
 
   // The embedded database has no trips.
   if (engine === 'sqlite') return
   test('a list is read in one round trip', async () => {
-    const { where } = await listWith('Leite')
-    const before = one.db.roundTrips
-    await one.carts.view(one.db, where)
-    assert.equal(one.db.roundTrips - before, 1)
+    const { access } = await createAccountWithItems('Leite')
+    const before = deviceA.db.roundTrips
+    await deviceA.itemService.findListView(deviceA.db, access)
+    assert.equal(deviceA.db.roundTrips - before, 1)
   })
 })

@@ -1,35 +1,35 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { searchRules } from '../../src/lists/search/service.ts'
-import { ofAccount } from '../../src/store/tables.ts'
-import { family, thing, versionOf } from '../helper/list-fixtures.ts'
+import { createSearchService } from '../../src/lists/search/service.ts'
+import { ACCOUNT_TABLES } from '../../src/store/tables.ts'
+import { buildItem, getChangeVersion, twoServerFixture } from '../helper/list-fixtures.ts'
 import { forEachEngine } from '../helper.ts'
 
 /** As who follows the guide does in phpMyAdmin: the guide's column alone, on rows that have thousandths beside it. */
 forEachEngine('a whole number that was changed by hand', engine => {
-  const { site, one, two, add, listWith, item, names } = family(engine)
+  const { site, deviceA, deviceB, add, createAccountWithItems, getItem, describeItems } = twoServerFixture(engine)
 
-  const withRow = async (thousandths: number) => {
-    const { where } = await listWith()
-    const [id = 0] = await add(where, thing('Leite', { thousandths }))
-    const byHand = (quantity: number) =>
+  const createItem = async (thousandths: number) => {
+    const { access } = await createAccountWithItems()
+    const [id = 0] = await add(access, buildItem('Leite', { thousandths }))
+    const setLegacyQuantity = (quantity: number) =>
       site.database.query(`update compras set quantidade = ${quantity} where id_compras = ${id}`)
-    const stored = async () => {
+    const readColumns = async () => {
       const [row] = await site.database.query(`select quantidade, thousandths from compras where id_compras = ${id}`)
       return [Number(row?.quantidade), Number(row?.thousandths)]
     }
-    return { where, id, byHand, stored }
+    return { where: access, id, setLegacyQuantity, readColumns }
   }
 
   test('is the quantity, wherever the item is read', async () => {
-    const { where, id, byHand } = await withRow(1500)
+    const { where, id, setLegacyQuantity } = await createItem(1500)
     for (const quantity of [5, 1, 9999, 3]) {
-      await byHand(quantity)
-      const seen = await item(where, id)
-      assert.deepEqual([seen.thousandths, seen.quantity], [quantity * 1000, quantity])
-      assert.deepEqual(await names(where), [`Leite ${quantity}`])
+      await setLegacyQuantity(quantity)
+      const current = await getItem(where, id)
+      assert.deepEqual([current.thousandths, current.quantity], [quantity * 1000, quantity])
+      assert.deepEqual(await describeItems(where), [`Leite ${quantity}`])
     }
-    const { found } = await searchRules(site.stores[1]).find(site.works[1], where.ownerId, 'leite')
+    const { found } = await createSearchService(site.stores[1]).find(site.dbSessions[1], where.ownerId, 'leite')
     assert.deepEqual(
       found.map(({ thousandths }) => thousandths),
       [3000]
@@ -37,14 +37,20 @@ forEachEngine('a whole number that was changed by hand', engine => {
   })
 
   test('is the quantity in the copy that people take of their data; what has no thousandths has none there', async () => {
-    const { where, byHand } = await withRow(1500)
-    await byHand(5)
+    const { where, setLegacyQuantity } = await createItem(1500)
+    await setLegacyQuantity(5)
     await site.database.query(
       `insert into compras (id_cliente, tipo, quantidade, local) values (${where.ownerId}, 'Pão', 3, 'Padaria')`
     )
-    const belonging = ofAccount.find(({ name }) => name === 'items')
-    assert.ok(belonging)
-    const { rows } = await site.stores[1].belongings.read(site.works[1], belonging, where.ownerId, undefined, 10)
+    const itemsTable = ACCOUNT_TABLES.find(({ name }) => name === 'items')
+    assert.ok(itemsTable)
+    const { rows } = await site.stores[1].accountData.readBatch(
+      site.dbSessions[1],
+      itemsTable,
+      where.ownerId,
+      undefined,
+      10
+    )
     assert.deepEqual(
       rows.map(({ quantity, thousandths }) => [quantity, thousandths]),
       [
@@ -55,7 +61,7 @@ forEachEngine('a whole number that was changed by hand', engine => {
   })
 
   test('leaves the thousandths alone where it is the number that was written with them', async () => {
-    for (const [thousandths, whole] of [
+    for (const [thousandths, roundedUp] of [
       [1, 1],
       [999, 1],
       [1000, 1],
@@ -64,63 +70,65 @@ forEachEngine('a whole number that was changed by hand', engine => {
       [9_998_001, 9999],
       [9_999_000, 9999]
     ] as const) {
-      const { where, id, byHand, stored } = await withRow(thousandths)
-      assert.deepEqual(await stored(), [whole, thousandths])
-      await byHand(whole)
-      assert.equal((await item(where, id)).thousandths, thousandths)
+      const { where, id, setLegacyQuantity, readColumns } = await createItem(thousandths)
+      assert.deepEqual(await readColumns(), [roundedUp, thousandths])
+      await setLegacyQuantity(roundedUp)
+      assert.equal((await getItem(where, id)).thousandths, thousandths)
       const delta = thousandths > 5_000_000 ? -1 : 1
-      await one.carts.adjust(one.db, where, id, delta)
-      assert.equal((await item(where, id)).thousandths, thousandths + delta)
+      await deviceA.itemService.adjust(deviceA.db, where, id, delta)
+      assert.equal((await getItem(where, id)).thousandths, thousandths + delta)
     }
   })
 
   test('is counted on from by + and −', async () => {
-    for (const [first, byHandTo, delta, then] of [
+    for (const [initial, manualQuantity, delta, expected] of [
       [1500, 5, 1000, 6000],
       [1500, 5, -500, 4500],
       [2000, 1, 250, 1250],
       [2000, 3, -2999, 1]
     ] as const) {
-      const { where, id, byHand, stored } = await withRow(first)
-      await byHand(byHandTo)
-      const outcome = await one.carts.adjust(one.db, where, id, delta)
-      assert.equal('thousandths' in outcome && outcome.thousandths, then)
-      assert.deepEqual(await stored(), [Math.ceil(then / 1000), then])
+      const { where, id, setLegacyQuantity, readColumns } = await createItem(initial)
+      await setLegacyQuantity(manualQuantity)
+      const outcome = await deviceA.itemService.adjust(deviceA.db, where, id, delta)
+      assert.equal('thousandths' in outcome && outcome.thousandths, expected)
+      assert.deepEqual(await readColumns(), [Math.ceil(expected / 1000), expected])
     }
   })
 
   test('counts with all presses of two devices, and is what a quantity’s bounds are held against', async () => {
-    const { where, id, byHand } = await withRow(1500)
-    await byHand(5)
-    await Promise.all([one, two, one, two].map(device => device.carts.adjust(device.db, where, id, 1000)))
-    assert.equal((await item(where, id)).thousandths, 9000)
-    await byHand(2)
-    assert.deepEqual(await one.carts.adjust(one.db, where, id, -2000), { status: 'outOfBounds' })
+    const { where, id, setLegacyQuantity } = await createItem(1500)
+    await setLegacyQuantity(5)
+    await Promise.all(
+      [deviceA, deviceB, deviceA, deviceB].map(device => device.itemService.adjust(device.db, where, id, 1000))
+    )
+    assert.equal((await getItem(where, id)).thousandths, 9000)
+    await setLegacyQuantity(2)
+    assert.deepEqual(await deviceA.itemService.adjust(deviceA.db, where, id, -2000), { status: 'outOfBounds' })
   })
 
   test('is what another addition adds to, an edit is held against, and a removal brings back', async () => {
-    const { where, id, byHand } = await withRow(1500)
-    await byHand(5)
-    await one.carts.addItems(one.db, where, [thing('Leite')], { merge: true })
-    assert.deepEqual(await names(where), ['Leite 7'])
-    await byHand(4)
-    const edit = await one.carts.edit(one.db, where, id, { thousandths: { seen: 7000, value: 8000 } })
+    const { where, id, setLegacyQuantity } = await createItem(1500)
+    await setLegacyQuantity(5)
+    await deviceA.itemService.addItems(deviceA.db, where, [buildItem('Leite')], { merge: true })
+    assert.deepEqual(await describeItems(where), ['Leite 7'])
+    await setLegacyQuantity(4)
+    const edit = await deviceA.itemService.edit(deviceA.db, where, id, { thousandths: { seen: 7000, value: 8000 } })
     assert.deepEqual('conflicts' in edit && edit.conflicts, [
       { field: 'thousandths', seen: 7000, theirs: 4000, yours: 8000 }
     ])
-    const removal = versionOf(await one.carts.removeItems(one.db, where, [id]))
-    assert.equal((await two.history.undo(two.db, where, removal)).status, 'done')
-    assert.deepEqual(await names(where), ['Leite 4'])
+    const removal = getChangeVersion(await deviceA.itemService.removeItems(deviceA.db, where, [id]))
+    assert.equal((await deviceB.history.undo(deviceB.db, where, removal)).status, 'done')
+    assert.deepEqual(await describeItems(where), ['Leite 4'])
   })
 
   test('is something else that happened, for who would take back a quantity from before', async () => {
-    const { where, id, byHand } = await withRow(1500)
-    const before = versionOf(await one.carts.adjust(one.db, where, id, 1000))
-    await byHand(7)
-    assert.notEqual((await one.history.undo(one.db, where, before)).status, 'done')
-    assert.deepEqual(await names(where), ['Leite 7'])
-    const after = versionOf(await one.carts.adjust(one.db, where, id, 1000))
-    assert.equal((await two.history.undo(two.db, where, after)).status, 'done')
-    assert.deepEqual(await names(where), ['Leite 7'])
+    const { where, id, setLegacyQuantity } = await createItem(1500)
+    const before = getChangeVersion(await deviceA.itemService.adjust(deviceA.db, where, id, 1000))
+    await setLegacyQuantity(7)
+    assert.notEqual((await deviceA.history.undo(deviceA.db, where, before)).status, 'done')
+    assert.deepEqual(await describeItems(where), ['Leite 7'])
+    const after = getChangeVersion(await deviceA.itemService.adjust(deviceA.db, where, id, 1000))
+    assert.equal((await deviceB.history.undo(deviceB.db, where, after)).status, 'done')
+    assert.deepEqual(await describeItems(where), ['Leite 7'])
   })
 })

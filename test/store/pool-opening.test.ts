@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import type { Connection } from '../../src/store/connection.ts'
+import type { DbConnection } from '../../src/store/connection.ts'
 import { NoConnection } from '../../src/store/pool/errors.ts'
-import { clock, FakeConnection, inTime, makePool, soon } from '../helper/fake-pool.ts'
+import { advanceUntilSettled, clock, createFakePool, deadlineInOneSecond, FakeConnection } from '../helper/fake-pool.ts'
 
 test('a connection that is late is asked for again, as it may be on its way to a dead node', async () => {
-  const arrivals: ((connection: Connection) => void)[] = []
-  const { pool } = makePool({
-    size: 1,
+  const arrivals: ((connection: DbConnection) => void)[] = []
+  const { pool } = createFakePool({
+    maxSize: 1,
     lateAfterMs: 20,
     connect: () => new Promise(resolve => arrivals.push(resolve))
   })
@@ -25,8 +25,8 @@ test('a connection that is late is asked for again, as it may be on its way to a
 
 test('while connections are late only one more at a time is tried, however many wait', async () => {
   let attempts = 0
-  const { pool } = makePool({
-    size: 5,
+  const { pool } = createFakePool({
+    maxSize: 5,
     queueLimit: 20,
     lateAfterMs: 40,
     connect: () => {
@@ -36,15 +36,15 @@ test('while connections are late only one more at a time is tried, however many 
   })
   const waiting = Array.from({ length: 10 }, () => pool.acquire(clock.now() + 300).catch(error => error))
   assert.equal(attempts, 5)
-  for (const outcome of await inTime(Promise.all(waiting))) assert.ok(outcome instanceof NoConnection)
+  for (const outcome of await advanceUntilSettled(Promise.all(waiting))) assert.ok(outcome instanceof NoConnection)
   assert.ok(attempts > 5 && attempts <= 5 + 300 / 40, `${attempts} attempts`)
 })
 
 test('while connections are refused they are tried one at a time and less and less often, however many wait', async () => {
   const attempts: number[] = []
   let isUp = false
-  const { pool } = makePool({
-    size: 5,
+  const { pool } = createFakePool({
+    maxSize: 5,
     queueLimit: 20,
     connect: async () => {
       attempts.push(clock.now())
@@ -53,14 +53,14 @@ test('while connections are refused they are tried one at a time and less and le
     }
   })
   // As requests do: whoever is told that it failed comes again.
-  const insist = async (): Promise<unknown> => {
+  const acquireWithRetry = async (): Promise<unknown> => {
     try {
       return await pool.acquire(clock.now() + 15_000)
     } catch (error) {
-      return (error as NoConnection).reason === 'closed' ? error : insist()
+      return (error as NoConnection).reason === 'closed' ? error : acquireWithRetry()
     }
   }
-  const waiting = Array.from({ length: 10 }, insist)
+  const waiting = Array.from({ length: 10 }, acquireWithRetry)
   await clock.advance(600)
   // Five at once, before the first refusal. After five refusals the next are 250 ms apart, give or take a quarter.
   assert.ok(attempts.length >= 6 && attempts.length <= 8, `${attempts.length} attempts`)
@@ -72,17 +72,19 @@ test('while connections are refused they are tried one at a time and less and le
     `${pauses}`
   )
   isUp = true
-  const connection = (await inTime(Promise.race(waiting))) as FakeConnection
+  const connection = (await advanceUntilSettled(Promise.race(waiting))) as FakeConnection
   assert.ok(connection instanceof FakeConnection, 'whoever waits is served when the way is open again')
 })
 
 test('who waits for a new connection takes one that comes free before', async () => {
   const first = new FakeConnection('node1')
   let attempts = 0
-  const { pool } = makePool({ connect: () => (attempts++ === 0 ? Promise.resolve(first) : new Promise(() => {})) })
-  const a = await pool.acquire(soon())
-  const waiting = pool.acquire(soon())
+  const { pool } = createFakePool({
+    connect: () => (attempts++ === 0 ? Promise.resolve(first) : new Promise(() => {}))
+  })
+  const held = await pool.acquire(deadlineInOneSecond())
+  const waiting = pool.acquire(deadlineInOneSecond())
   assert.equal(attempts, 2)
-  pool.release(a)
+  pool.release(held)
   assert.equal(await waiting, first)
 })

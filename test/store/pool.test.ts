@@ -1,61 +1,71 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { NoConnection } from '../../src/store/pool/errors.ts'
-import { clock, disturb, FakeConnection, fillPool, inTime, makePool, soon } from '../helper/fake-pool.ts'
+import {
+  advanceUntilSettled,
+  clock,
+  createFakePool,
+  deadlineInOneSecond,
+  FakeConnection,
+  fillPool,
+  loseConnection
+} from '../helper/fake-pool.ts'
 
 test('a pool keeps connections open beyond those that are asked for', async () => {
-  const { pool, connections } = makePool({ size: 5, keep: 2 })
-  pool.release(await pool.acquire(soon()))
+  const { pool, connections } = createFakePool({ maxSize: 5, minSize: 2 })
+  pool.release(await pool.acquire(deadlineInOneSecond()))
   await clock.advance(1)
   assert.equal(pool.gauges.idle, 2, 'both are there')
   const nodes = await Promise.all(
-    [pool.acquire(soon()), pool.acquire(soon())].map(async connection => (await connection).node)
+    [pool.acquire(deadlineInOneSecond()), pool.acquire(deadlineInOneSecond())].map(
+      async connection => (await connection).node
+    )
   )
   assert.deepEqual(nodes.sort(), ['node1', 'node2'])
   assert.equal(connections.length, 2)
 })
 
 test('a pool puts another connection in the place of one that broke while idle', async () => {
-  const { pool, connections } = makePool({ size: 5, keep: 2 })
-  pool.release(await pool.acquire(soon()))
+  const { pool, connections } = createFakePool({ maxSize: 5, minSize: 2 })
+  pool.release(await pool.acquire(deadlineInOneSecond()))
   await clock.advance(1)
   assert.equal(pool.gauges.idle, 2, 'both are there')
-  connections[0]?.breaks()
+  connections[0]?.simulateClose()
   await clock.advance(1)
   assert.equal(pool.gauges.idle, 2, 'two again')
   assert.equal(connections.length, 3)
 })
 
 test('a pool asks for no connection that nobody waits for while none can be had', async () => {
-  let asked = 0
-  const { pool } = makePool({
-    size: 5,
-    keep: 2,
+  let attempts = 0
+  const { pool } = createFakePool({
+    maxSize: 5,
+    minSize: 2,
     connect: async () => {
-      asked++
+      attempts++
       throw new Error('refused')
     }
   })
-  await assert.rejects(pool.acquire(soon()), NoConnection)
-  const before = asked
+  await assert.rejects(pool.acquire(deadlineInOneSecond()), NoConnection)
+  const before = attempts
   await clock.advance(400)
-  assert.equal(asked, before)
+  assert.equal(attempts, before)
 })
 
 test('a pool hands its connections out in turn, so that each node answers its share', async () => {
-  const { pool } = makePool()
-  const [a, b] = [await pool.acquire(soon()), await pool.acquire(soon())]
+  const { pool } = createFakePool()
+  const [a, b] = [await pool.acquire(deadlineInOneSecond()), await pool.acquire(deadlineInOneSecond())]
   pool.release(a)
   pool.release(b)
-  assert.equal(await pool.acquire(soon()), a)
+  assert.equal(await pool.acquire(deadlineInOneSecond()), a)
   pool.release(a)
-  assert.equal(await pool.acquire(soon()), b)
+  assert.equal(await pool.acquire(deadlineInOneSecond()), b)
 })
 
 test('a pool never opens more connections than its size, and whoever waits gets the first that is free', async () => {
-  const { pool, connections } = makePool()
-  const [a] = [await pool.acquire(soon()), await pool.acquire(soon())]
-  const waiting = pool.acquire(soon())
+  const { pool, connections } = createFakePool()
+  const [a] = [await pool.acquire(deadlineInOneSecond()), await pool.acquire(deadlineInOneSecond())]
+  const waiting = pool.acquire(deadlineInOneSecond())
   assert.equal(pool.gauges.waiting, 1)
   pool.release(a)
   assert.equal(await waiting, a)
@@ -63,128 +73,139 @@ test('a pool never opens more connections than its size, and whoever waits gets 
 })
 
 test('waiting for a connection ends at the deadline', async () => {
-  const { pool } = makePool({ size: 1 })
-  await pool.acquire(soon())
-  const start = clock.now()
-  await assert.rejects(inTime(pool.acquire(start + 30)), NoConnection)
-  const tookMs = clock.now() - start
-  assert.ok(tookMs >= 30 && tookMs <= 100, `it took ${tookMs} ms`)
+  const { pool } = createFakePool({ maxSize: 1 })
+  await pool.acquire(deadlineInOneSecond())
+  const startedAt = clock.now()
+  await assert.rejects(advanceUntilSettled(pool.acquire(startedAt + 30)), NoConnection)
+  const elapsedMs = clock.now() - startedAt
+  assert.ok(elapsedMs >= 30 && elapsedMs <= 100, `it took ${elapsedMs} ms`)
   assert.equal(pool.gauges.waiting, 0)
 })
 
 test('a full queue refuses at once', async () => {
-  const { pool } = makePool({ size: 1, queueLimit: 1 })
-  await pool.acquire(soon())
-  const first = pool.acquire(soon())
-  await assert.rejects(pool.acquire(soon()), { reason: 'queue' })
-  await assert.rejects(inTime(first), NoConnection)
+  const { pool } = createFakePool({ maxSize: 1, queueLimit: 1 })
+  await pool.acquire(deadlineInOneSecond())
+  const first = pool.acquire(deadlineInOneSecond())
+  await assert.rejects(pool.acquire(deadlineInOneSecond()), { reason: 'queue' })
+  await assert.rejects(advanceUntilSettled(first), NoConnection)
 })
 
 test('a connection in doubt is destroyed, and its place goes to whoever waits', async () => {
-  const { pool, connections } = makePool({ size: 1 })
-  const a = await pool.acquire(soon())
-  const waiting = pool.acquire(soon())
+  const { pool, connections } = createFakePool({ maxSize: 1 })
+  const a = await pool.acquire(deadlineInOneSecond())
+  const waiting = pool.acquire(deadlineInOneSecond())
   pool.discard(a, 'lost')
   assert.equal((await waiting).node, 'node2')
   assert.equal(connections[0]?.isDead, true)
 })
 
 test('after one connection was lost, its idle siblings are asked before they are used', async () => {
-  const { pool, connections } = makePool()
-  const [a, b] = [await pool.acquire(soon()), await pool.acquire(soon())]
+  const { pool, connections } = createFakePool()
+  const [a, b] = [await pool.acquire(deadlineInOneSecond()), await pool.acquire(deadlineInOneSecond())]
   pool.release(b)
   pool.discard(a, 'lost')
-  assert.equal(pool.acquireNow(), undefined)
-  assert.equal(await pool.acquire(soon()), b)
+  assert.equal(pool.tryAcquire(), undefined)
+  assert.equal(await pool.acquire(deadlineInOneSecond()), b)
   assert.equal(connections[1]?.checks, 1)
 })
 
 test('a connection that does not answer when it is asked is replaced', async () => {
-  const { pool, connections } = makePool({ checkAfterIdleMs: 0 })
-  const a = await pool.acquire(soon())
+  const { pool, connections } = createFakePool({ checkAfterIdleMs: 0 })
+  const a = await pool.acquire(deadlineInOneSecond())
   pool.release(a)
   assert.ok(connections[0])
-  connections[0].answersChecks = false
-  assert.equal((await pool.acquire(soon())).node, 'node2')
+  connections[0].passesChecks = false
+  assert.equal((await pool.acquire(deadlineInOneSecond())).node, 'node2')
   assert.equal(connections[0].isDead, true)
 })
 
 test('a caller with no time left gives an unchecked connection back as it was', async () => {
-  const { pool, connections } = makePool({ size: 1, checkAfterIdleMs: 0 })
-  pool.release(await pool.acquire(soon()))
+  const { pool, connections } = createFakePool({ maxSize: 1, checkAfterIdleMs: 0 })
+  pool.release(await pool.acquire(deadlineInOneSecond()))
   const checks = connections[0]?.checks
   await assert.rejects(pool.acquire(clock.now() + 20), NoConnection)
   assert.equal(connections[0]?.isDead, false)
   assert.equal(connections[0]?.checks, checks)
-  assert.equal((await pool.acquire(soon())).node, 'node1')
+  assert.equal((await pool.acquire(deadlineInOneSecond())).node, 'node1')
 })
 
 test('a caller in a hurry does not have a node called silent', async () => {
-  const { pool, connections } = makePool({ size: 3, keep: 2, checkAfterIdleMs: 0, checkMs: 500, nodeOf: () => 'node1' })
-  const both = [await pool.acquire(soon()), await pool.acquire(soon())]
+  const { pool, connections } = createFakePool({
+    maxSize: 3,
+    minSize: 2,
+    checkAfterIdleMs: 0,
+    checkTimeoutMs: 500,
+    nodeForConnection: () => 'node1'
+  })
+  const both = [await pool.acquire(deadlineInOneSecond()), await pool.acquire(deadlineInOneSecond())]
   for (const connection of both) pool.release(connection)
   assert.ok(connections[0] && connections[1])
-  connections[0].isSilent = true
-  await inTime(pool.acquire(clock.now() + 80).catch(() => undefined))
+  connections[0].isUnresponsive = true
+  await advanceUntilSettled(pool.acquire(clock.now() + 80).catch(() => undefined))
   assert.equal(connections[0].isDead, true)
   assert.equal(connections[1].isDead, false, 'its sibling was not asked long enough to be given up')
 })
 
 test('a connection that breaks while idle is never handed out', async () => {
-  const { pool, connections } = makePool()
-  pool.release(await pool.acquire(soon()))
-  connections[0]?.breaks()
+  const { pool, connections } = createFakePool()
+  pool.release(await pool.acquire(deadlineInOneSecond()))
+  connections[0]?.simulateClose()
   assert.equal(pool.gauges.open, 0)
-  assert.equal((await pool.acquire(soon())).node, 'node2')
+  assert.equal((await pool.acquire(deadlineInOneSecond())).node, 'node2')
 })
 
 test('a failure to connect is told as such and does not use up a place', async () => {
-  let fail = true
-  const { pool } = makePool({
-    size: 1,
+  let shouldFail = true
+  const { pool } = createFakePool({
+    maxSize: 1,
     connect: async () => {
-      if (fail) throw new Error('refused')
+      if (shouldFail) throw new Error('refused')
       return new FakeConnection('node1')
     }
   })
-  for (let i = 0; i < 3; i++) await assert.rejects(inTime(pool.acquire(soon())), { reason: 'connect' })
-  fail = false
-  assert.equal((await inTime(pool.acquire(soon()))).node, 'node1')
+  for (let i = 0; i < 3; i++)
+    await assert.rejects(advanceUntilSettled(pool.acquire(deadlineInOneSecond())), { reason: 'connect' })
+  shouldFail = false
+  assert.equal((await advanceUntilSettled(pool.acquire(deadlineInOneSecond()))).node, 'node1')
 })
 
 test('an old connection is closed when it comes back, so that a node that returned gets its share', async () => {
-  const { pool, connections } = makePool({ maxAgeMs: -1 })
-  pool.release(await pool.acquire(soon()))
+  const { pool, connections } = createFakePool({ maxAgeMs: -1 })
+  pool.release(await pool.acquire(deadlineInOneSecond()))
   assert.equal(connections[0]?.isDead, true)
   assert.equal(pool.gauges.open, 0)
 })
 
 test('closing waits for the busy connections, ends them at the latest after its time, and refuses newcomers', async () => {
-  const { pool, connections } = makePool()
-  const a = await pool.acquire(soon())
+  const { pool, connections } = createFakePool()
+  const a = await pool.acquire(deadlineInOneSecond())
   const closing = pool.close(1000)
-  await assert.rejects(pool.acquire(soon()), { reason: 'closed' })
+  await assert.rejects(pool.acquire(deadlineInOneSecond()), { reason: 'closed' })
   pool.release(a)
   await closing
   assert.equal(connections[0]?.isDead, true)
 
-  const stuck = makePool()
-  await stuck.pool.acquire(soon())
-  await inTime(stuck.pool.close(10))
+  const stuck = createFakePool()
+  await stuck.pool.acquire(deadlineInOneSecond())
+  await advanceUntilSettled(stuck.pool.close(10))
   assert.equal(stuck.connections[0]?.isDead, true)
 })
 
 test('of idle connections that are all dead, one costs a wait; the others are not asked, and a new one is opened', async () => {
   // Behind a balancer that vanished every node's connections are dead.
-  const { pool, connections } = makePool({ size: 10, checkMs: 150, nodeOf: n => `node${n % 2}` })
+  const { pool, connections } = createFakePool({
+    maxSize: 10,
+    checkTimeoutMs: 150,
+    nodeForConnection: n => `node${n % 2}`
+  })
   await fillPool(pool, 10)
-  await disturb(pool)
+  await loseConnection(pool)
   await clock.advance(1)
   const dead = connections.slice()
-  for (const connection of dead) connection.isSilent = true
-  const start = clock.now()
-  const connection = await inTime(pool.acquire(clock.now() + 8000))
-  assert.ok(clock.now() - start < 2 * 150, `it took ${clock.now() - start} ms`)
+  for (const connection of dead) connection.isUnresponsive = true
+  const startedAt = clock.now()
+  const connection = await advanceUntilSettled(pool.acquire(clock.now() + 8000))
+  assert.ok(clock.now() - startedAt < 2 * 150, `it took ${clock.now() - startedAt} ms`)
   assert.equal(connection, connections[10])
   assert.equal(dead.filter(({ checks }) => checks > 0).length, 1)
   assert.ok(

@@ -1,23 +1,28 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { oneStore } from '../helper/store-fixture.ts'
-import { addItem, content, forEachEngine, freshDatabase, type Scope } from '../helper.ts'
+import { createStoreFixture } from '../helper/store-fixture.ts'
+import { applyAddChange, buildItemContent, createTestDatabase, forEachEngine, type Scope } from '../helper.ts'
 
 /** What a statement was prepared for may be gone, or may have changed, by the next time that it is run. */
 forEachEngine(
   'a prepared statement',
   engine => {
-    const open = async (t: Scope) => {
-      const database = await freshDatabase(t, engine)
-      const { store, accountId, retried } = await oneStore(t, database.env)
-      const db = store.begin(20_000)
-      await addItem(store, db, { actorId: accountId, key: 'k', digest: 'd', at: 1 }, content({ shop: 'Aqui' }))
-      const read = () => store.items.newest(db, accountId, 10)
+    const setUp = async (t: Scope) => {
+      const database = await createTestDatabase(t, engine)
+      const { store, accountId, retried } = await createStoreFixture(t, database.env)
+      const db = store.createSession(20_000)
+      await applyAddChange(
+        store,
+        db,
+        { actorId: accountId, key: 'k', digest: 'd', at: 1 },
+        buildItemContent({ shop: 'Aqui' })
+      )
+      const read = () => store.items.findNewestOnFirstList(db, accountId, 10)
       return { database, store, db, read, retried }
     }
 
     test('is run again when a column that it reads was altered meanwhile', async t => {
-      const { database, read } = await open(t)
+      const { database, read } = await setUp(t)
       const before = await read()
       await database.query(
         engine === 'postgres'
@@ -29,7 +34,7 @@ forEachEngine(
 
     if (engine !== 'postgres') return
     test('is run again when the session forgot it', async t => {
-      const { store, db, read, retried } = await open(t)
+      const { store, db, read, retried } = await setUp(t)
       const before = await read()
       await store.dialect.run(db, 'discard all', [], false)
       assert.deepEqual(await read(), before)

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { oneStore } from '../helper/store-fixture.ts'
-import { addItem, content, forEachEngine, freshDatabase } from '../helper.ts'
+import { createStoreFixture } from '../helper/store-fixture.ts'
+import { applyAddChange, buildItemContent, createTestDatabase, forEachEngine } from '../helper.ts'
 
 /** Every other item is refused with this code, by the database itself. What a sequence gave is not rolled back. */
-const refuseOnce = {
+const failOnceTriggers = {
   mariadb: (code: string) => [
     'create or replace sequence tries',
     `create or replace trigger refuse before insert on compras for each row begin
@@ -19,7 +19,7 @@ const refuseOnce = {
   ]
 }
 
-const CODES = {
+const RETRYABLE_CODES = {
   mariadb: ['1243', '1615', '1412', '1637', '1689', '1159', '1927', '1053'],
   postgres: ['57P05', '57000', '25P04', '25P03', '08P01', '57P01', '26000']
 }
@@ -30,15 +30,15 @@ forEachEngine(
     assert.ok(engine !== 'sqlite')
 
     test('is asked for again, and made once, when its connection or what was prepared on it had ended', async t => {
-      const database = await freshDatabase(t, engine)
-      const { store, accountId, retried } = await oneStore(t, database.env)
-      const db = () => store.begin(20_000)
-      for (const [at, code] of CODES[engine].entries()) {
-        for (const statement of refuseOnce[engine](code)) await database.query(statement)
+      const database = await createTestDatabase(t, engine)
+      const { store, accountId, retried } = await createStoreFixture(t, database.env)
+      const db = () => store.createSession(20_000)
+      for (const [index, code] of RETRYABLE_CODES[engine].entries()) {
+        for (const statement of failOnceTriggers[engine](code)) await database.query(statement)
         const change = { actorId: accountId, key: code, digest: 'd', at: 1 }
-        await addItem(store, db(), change, content({ shop: code }))
+        await applyAddChange(store, db(), change, buildItemContent({ shop: code }))
         assert.equal(retried.pop(), code)
-        assert.equal((await store.items.newest(db(), accountId, 20)).length, at + 1, code)
+        assert.equal((await store.items.findNewestOnFirstList(db(), accountId, 20)).length, index + 1, code)
       }
     })
   },

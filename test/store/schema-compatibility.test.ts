@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { isAtLeast } from '../../src/shared/release.ts'
-import { judgeSchema } from '../../src/store/migrations/compatibility.ts'
-import { knownMigrations, readMigration } from '../../src/store/migrations/files.ts'
+import { isReleaseAtLeast } from '../../src/shared/release.ts'
+import { evaluateSchemaStatus } from '../../src/store/migrations/compatibility.ts'
+import { loadMigrations, parseMigration } from '../../src/store/migrations/files.ts'
 
-const step = (version: number, text = '') => readMigration(`000${version}-step.sql`, text)
+const step = (version: number, text = '') => parseMigration(`000${version}-step.sql`, text)
 
 describe('a release', () => {
   test('is compared by the rules of semantic versions, pre-releases too', () => {
@@ -21,15 +21,17 @@ describe('a release', () => {
       '0.10.0',
       '1.0.0'
     ]
-    for (const [i, one] of rising.entries()) {
-      for (const [j, other] of rising.entries()) assert.equal(isAtLeast(one, other), i >= j, `${one} and ${other}`)
+    for (const [i, version] of rising.entries()) {
+      for (const [j, other] of rising.entries())
+        assert.equal(isReleaseAtLeast(version, other), i >= j, `${version} and ${other}`)
     }
-    assert.ok(isAtLeast('0.2.0+build.7', '0.2.0'))
-    assert.ok(isAtLeast('0.2.0', '0.2.0+build.7'))
+    assert.ok(isReleaseAtLeast('0.2.0+build.7', '0.2.0'))
+    assert.ok(isReleaseAtLeast('0.2.0', '0.2.0+build.7'))
   })
 
   test('that is none is older than any', () => {
-    for (const odd of ['', 'next', '0.2', '1', 'latest']) assert.equal(isAtLeast(odd, '0.0.1'), false, odd)
+    for (const invalid of ['', 'next', '0.2', '1', 'latest'])
+      assert.equal(isReleaseAtLeast(invalid, '0.0.1'), false, invalid)
   })
 })
 
@@ -62,10 +64,11 @@ describe("a migration's first comment", () => {
   })
 
   test('says the same for every database', () => {
-    const about = (folder: string) => knownMigrations(folder).map(({ name, kind, serves }) => ({ name, kind, serves }))
-    assert.ok(about('mysql').length > 3)
-    assert.deepEqual(about('postgres'), about('mysql'))
-    assert.deepEqual(about('sqlite'), about('mysql'))
+    const headersFor = (folder: string) =>
+      loadMigrations(folder).map(({ name, kind, serves }) => ({ name, kind, serves }))
+    assert.ok(headersFor('mysql').length > 3)
+    assert.deepEqual(headersFor('postgres'), headersFor('mysql'))
+    assert.deepEqual(headersFor('sqlite'), headersFor('mysql'))
   })
 })
 
@@ -75,22 +78,28 @@ describe('a schema', () => {
     steps.map(([version, serves]) => ({ version, name: `step ${version}`, serves }))
 
   test('is served when all is there that the release needs, whatever it would still take away', () => {
-    assert.equal(judgeSchema(known, applied([1, null], [2, '0.1.0'], [3, '0.2.0']), '0.2.0').problem, undefined)
-    const held = judgeSchema(known, applied([1, null], [2, '0.1.0']), '0.2.0')
-    assert.deepEqual(held, { found: 2, known: 3, problem: undefined, uncontracted: ['0003-step'] })
+    assert.equal(
+      evaluateSchemaStatus(known, applied([1, null], [2, '0.1.0'], [3, '0.2.0']), '0.2.0').problem,
+      undefined
+    )
+    const contractPending = evaluateSchemaStatus(known, applied([1, null], [2, '0.1.0']), '0.2.0')
+    assert.deepEqual(contractPending, { found: 2, known: 3, problem: undefined, uncontracted: ['0003-step'] })
     assert.match(
-      String(judgeSchema(known, applied([1, null]), '0.2.0').problem),
+      String(evaluateSchemaStatus(known, applied([1, null]), '0.2.0').problem),
       /needs 0002-step: run carrinho migrate/
     )
-    assert.match(String(judgeSchema(known, [], '0.2.0').problem), /version 0.*0001-step, 0002-step/)
+    assert.match(String(evaluateSchemaStatus(known, [], '0.2.0').problem), /version 0.*0001-step, 0002-step/)
     // Not the newest number counts, but what is there: two branches may have come together.
-    assert.match(String(judgeSchema(known, applied([2, '0.1.0'], [3, '0.2.0']), '0.2.0').problem), /needs 0001-step/)
+    assert.match(
+      String(evaluateSchemaStatus(known, applied([2, '0.1.0'], [3, '0.2.0']), '0.2.0').problem),
+      /needs 0001-step/
+    )
   })
 
   test('of a newer release is served as far as each of its steps says', () => {
-    const ours = applied([1, null], [2, '0.1.0'], [3, '0.2.0'])
-    const problem = (...further: [number, string | null][]) =>
-      judgeSchema(known, [...ours, ...applied(...further)], '0.2.0').problem
+    const ownSteps = applied([1, null], [2, '0.1.0'], [3, '0.2.0'])
+    const problem = (...newer: [number, string | null][]) =>
+      evaluateSchemaStatus(known, [...ownSteps, ...applied(...newer)], '0.2.0').problem
     for (const serves of ['0.1.0', '0.2.0-rc.1', '0.2.0']) assert.equal(problem([4, serves]), undefined, serves)
     for (const serves of ['0.2.1-alpha', '0.3.0', null, 'nonsense']) {
       assert.match(String(problem([4, serves])), /step 4 serves .*: use a newer carrinho than 0\.2\.0/, String(serves))
@@ -98,6 +107,9 @@ describe('a schema', () => {
       assert.notEqual(problem([4, serves], [5, '0.1.0']), undefined)
       assert.notEqual(problem([4, '0.1.0'], [5, serves]), undefined)
     }
-    assert.equal(judgeSchema(known, [...ours, ...applied([4, '0.2.0'])], '0.2.0-rc.1').problem?.includes('newer'), true)
+    assert.equal(
+      evaluateSchemaStatus(known, [...ownSteps, ...applied([4, '0.2.0'])], '0.2.0-rc.1').problem?.includes('newer'),
+      true
+    )
   })
 })

@@ -1,75 +1,80 @@
 import assert from 'node:assert/strict'
 import { before, test } from 'node:test'
-import { ownList } from '../../src/lists/access.ts'
-import { type Carts, cartRules } from '../../src/lists/items/service.ts'
-import { groupByShop, unordered } from '../../src/lists/shops/groups.ts'
-import { MAX_SHOPS, type Shops, shopRules } from '../../src/lists/shops/service.ts'
+import { createOwnerAccess } from '../../src/lists/access.ts'
+import { createItemService, type ItemService } from '../../src/lists/items/service.ts'
+import { EMPTY_ORDERING, groupByShop } from '../../src/lists/shops/groups.ts'
+import { createShopService, MAX_SHOPS, type ShopService } from '../../src/lists/shops/service.ts'
 import type { Store } from '../../src/open-store.ts'
-import { forEachEngine, twoStores } from '../helper.ts'
+import { forEachEngine, sharedTwoStores } from '../helper.ts'
 
-const minute = 60_000
+const MINUTE_MS = 60_000
 const now = Date.UTC(2026, 10, 27)
 
 forEachEngine('the order of shops', engine => {
-  const site = twoStores(engine)
+  const site = sharedTwoStores(engine)
   let store: Store
-  let shops: Shops
-  let others: Shops
-  let carts: Carts
+  let shops: ShopService
+  let otherServerShops: ShopService
+  let itemService: ItemService
   const failures: unknown[] = []
   before(() => {
     store = site.stores[0]
-    ;[shops, others] = site.stores.map(each => shopRules(each, error => failures.push(error))) as [Shops, Shops]
+    ;[shops, otherServerShops] = site.stores.map(serverStore =>
+      createShopService(serverStore, error => failures.push(error))
+    ) as [ShopService, ShopService]
     store.changes.listen(shops.listen)
-    carts = cartRules(store)
+    itemService = createItemService(store)
   })
 
   const add = async (accountId: number, names: string, shop: string) => {
     for (const type of names.split(' ')) {
-      await carts.addItems(store.begin(), ownList(accountId), [{ type, thousandths: 1000, unit: '', shop, note: '' }])
+      await itemService.addItems(store.createSession(), createOwnerAccess(accountId), [
+        { type, thousandths: 1000, unit: '', shop, note: '' }
+      ])
     }
   }
-  const walk = async (accountId: number, names: string, shop: string, at: number) => {
-    const ticked = names.split(' ').map((type, index) => ({ type, shop, doneAt: at + index * minute }))
-    shops.walked(accountId, ticked)
-    await shops.settled()
+  const recordTrip = async (accountId: number, names: string, shop: string, at: number) => {
+    const ticked = names.split(' ').map((type, index) => ({ type, shop, doneAt: at + index * MINUTE_MS }))
+    shops.enqueueTicks(accountId, ticked)
+    await shops.whenIdle()
     assert.deepEqual(failures, [])
   }
-  const allOf = async (accountId: number) => (await shops.all(store.begin(), accountId)).shops.join(', ')
-  const namesIn = async (accountId: number, shop: string) =>
-    (await shops.one(store.begin(), accountId, shop))?.names.join(' ')
-  const orderingOf = async (accountId: number) =>
-    (await carts.view(store.begin(), ownList(accountId)))?.ordering ?? unordered
+  const getShopOrder = async (accountId: number) =>
+    (await shops.getOverview(store.createSession(), accountId)).shops.join(', ')
+  const getItemOrder = async (accountId: number, shop: string) =>
+    (await shops.findShop(store.createSession(), accountId, shop))?.names.join(' ')
+  const getOrdering = async (accountId: number) =>
+    (await itemService.findListView(store.createSession(), createOwnerAccess(accountId)))?.ordering ?? EMPTY_ORDERING
   const move = (accountId: number, shop: string, name: string, before: string) =>
-    shops.moveName(store.begin(), accountId, shop, name, before === '' ? 'end' : { before })
+    shops.moveName(store.createSession(), accountId, shop, name, before === '' ? 'end' : { before })
 
   test('is by name until it is set, and then as it was set, also for shops that come later', async () => {
     const account = await site.addAccount()
     await add(account, 'a', 'Talho')
     await add(account, 'b', 'Lidl, Aldi')
     await add(account, 'c', '')
-    assert.equal(await allOf(account), ', Aldi, Lidl, Talho')
-    await shops.moveShop(store.begin(), account, 'TALHO', { before: 'aldi' })
-    assert.equal(await allOf(account), ', Talho, Aldi, Lidl')
-    await shops.moveShop(store.begin(), account, '', 'end')
-    assert.equal(await allOf(account), 'Talho, Aldi, Lidl, ')
+    assert.equal(await getShopOrder(account), ', Aldi, Lidl, Talho')
+    await shops.moveShop(store.createSession(), account, 'TALHO', { before: 'aldi' })
+    assert.equal(await getShopOrder(account), ', Talho, Aldi, Lidl')
+    await shops.moveShop(store.createSession(), account, '', 'end')
+    assert.equal(await getShopOrder(account), 'Talho, Aldi, Lidl, ')
     await add(account, 'd', 'Bazar')
-    assert.equal(await allOf(account), 'Talho, Aldi, Lidl, , Bazar')
+    assert.equal(await getShopOrder(account), 'Talho, Aldi, Lidl, , Bazar')
   })
 
   test('within a shop is set by name, and survives the items', async () => {
     const account = await site.addAccount()
     await add(account, 'Pão Leite Ovos', 'Lidl')
-    assert.equal(await namesIn(account, 'lidl'), 'Leite Ovos Pão')
+    assert.equal(await getItemOrder(account, 'lidl'), 'Leite Ovos Pão')
     assert.deepEqual(await move(account, 'LIDL', 'pao', 'ovos'), ['Leite', 'Pão'])
-    assert.equal(await namesIn(account, 'Lidl'), 'Leite Pão Ovos')
-    const where = ownList(account)
-    const ids = (await carts.view(store.begin(), where))?.items.map(({ id }) => id) ?? []
-    await carts.removeItems(store.begin(), where, ids)
-    assert.equal(await namesIn(account, 'Lidl'), 'Leite Pão')
+    assert.equal(await getItemOrder(account, 'Lidl'), 'Leite Pão Ovos')
+    const where = createOwnerAccess(account)
+    const ids = (await itemService.findListView(store.createSession(), where))?.items.map(({ id }) => id) ?? []
+    await itemService.removeItems(store.createSession(), where, ids)
+    assert.equal(await getItemOrder(account, 'Lidl'), 'Leite Pão')
     await add(account, 'PÃO LEITE', 'Lidl')
-    const view = await carts.view(store.begin(), ownList(account))
-    const [group] = groupByShop(view?.items ?? [], view?.ordering ?? unordered)
+    const view = await itemService.findListView(store.createSession(), createOwnerAccess(account))
+    const [group] = groupByShop(view?.items ?? [], view?.ordering ?? EMPTY_ORDERING)
     assert.deepEqual(
       group?.items.map(({ type }) => type),
       ['LEITE', 'PÃO']
@@ -83,41 +88,41 @@ forEachEngine('the order of shops', engine => {
     const moves = ['b', 'd', 'f'].map(name => [name, 'a'] as const)
     await Promise.all(
       [...moves, ...moves].map(([name, before], index) =>
-        (index % 2 ? others : shops).moveName(store.begin(), account, 'Lidl', name, { before })
+        (index % 2 ? otherServerShops : shops).moveName(store.createSession(), account, 'Lidl', name, { before })
       )
     )
-    const order = (await namesIn(account, 'Lidl')) ?? ''
+    const order = (await getItemOrder(account, 'Lidl')) ?? ''
     assert.match(order, /^[bdf] [bdf] [bdf] a c e g h$/)
     const [first = ''] = order.split(' ')
     await move(account, 'Lidl', first, 'a')
-    const again = await namesIn(account, 'Lidl')
+    const orderAfterMove = await getItemOrder(account, 'Lidl')
     await move(account, 'Lidl', first, 'a')
-    assert.equal(await namesIn(account, 'Lidl'), again)
+    assert.equal(await getItemOrder(account, 'Lidl'), orderAfterMove)
   })
 
   test('is each account’s own, and of no use to another', async () => {
-    const [mine, theirs] = [await site.addAccount(), await site.addAccount()]
-    await add(mine, 'a b', 'Segredo')
-    await move(mine, 'Segredo', 'b', 'a')
-    assert.equal(await allOf(theirs), '')
-    assert.equal(await namesIn(theirs, 'Segredo'), undefined)
-    assert.equal(await move(theirs, 'Segredo', 'a', 'b'), 'notThere')
-    assert.equal(await shops.forget(store.begin(), theirs, 'Segredo'), false)
-    assert.deepEqual([...(await orderingOf(theirs)).names], [])
-    assert.equal(await namesIn(mine, 'Segredo'), 'b a')
+    const [owner, otherAccount] = [await site.addAccount(), await site.addAccount()]
+    await add(owner, 'a b', 'Segredo')
+    await move(owner, 'Segredo', 'b', 'a')
+    assert.equal(await getShopOrder(otherAccount), '')
+    assert.equal(await getItemOrder(otherAccount, 'Segredo'), undefined)
+    assert.equal(await move(otherAccount, 'Segredo', 'a', 'b'), 'notThere')
+    assert.equal(await shops.removeOrder(store.createSession(), otherAccount, 'Segredo'), false)
+    assert.deepEqual([...(await getOrdering(otherAccount)).names], [])
+    assert.equal(await getItemOrder(owner, 'Segredo'), 'b a')
   })
 
   test('comes with a list, in one query, whatever is on it and before it has a first change', async () => {
     const account = await site.addAccount()
     const view = async () => {
-      const db = store.begin()
-      const found = await carts.view(db, ownList(account))
+      const db = store.createSession()
+      const found = await itemService.findListView(db, createOwnerAccess(account))
       assert.ok(found)
       return found
     }
-    assert.deepEqual((await view()).ordering, unordered)
-    await walk(account, 'b a', 'Lidl', now)
-    await shops.moveShop(store.begin(), account, 'Lidl', 'end')
+    assert.deepEqual((await view()).ordering, EMPTY_ORDERING)
+    await recordTrip(account, 'b a', 'Lidl', now)
+    await shops.moveShop(store.createSession(), account, 'Lidl', 'end')
     const ordering = { shops: ['Lidl'], names: new Map([['lidl', ['b', 'a']]]) }
     const empty = await view()
     assert.deepEqual([empty.items, empty.ordering, empty.list.isFirst], [[], ordering, true])
@@ -129,63 +134,65 @@ forEachEngine('the order of shops', engine => {
     )
     assert.deepEqual(full.ordering, ordering)
     assert.ok(full.list.version >= 3)
-    assert.equal(await carts.view(store.begin(), ownList(account, 987_654)), undefined)
+    assert.equal(await itemService.findListView(store.createSession(), createOwnerAccess(account, 987_654)), undefined)
   })
 
   test('is learned when what was ticked off is cleared, and not before', async () => {
     const account = await site.addAccount()
     await add(account, 'pao leite ovos', 'Lidl')
-    const where = ownList(account)
-    const idOf = new Map((await carts.view(store.begin(), where))?.items.map(({ id, type }) => [type, id]))
+    const where = createOwnerAccess(account)
+    const idsByName = new Map(
+      (await itemService.findListView(store.createSession(), where))?.items.map(({ id, type }) => [type, id])
+    )
     for (const type of ['ovos', 'pao', 'leite']) {
-      await carts.tick(store.begin(), where, { done: [idOf.get(type) ?? 0] })
+      await itemService.tick(store.createSession(), where, { done: [idsByName.get(type) ?? 0] })
       // Ticks of one millisecond are of no order.
       for (const at = Date.now(); Date.now() === at; ) await new Promise(resolve => setImmediate(resolve))
     }
-    await shops.settled()
-    assert.equal(await namesIn(account, 'Lidl'), 'leite ovos pao')
-    const seen = (await carts.view(store.begin(), where))?.items ?? []
-    await carts.clear(store.begin(), where, seen, 'a-key')
-    await carts.clear(store.begin(), where, seen, 'a-key')
-    await shops.settled()
+    await shops.whenIdle()
+    assert.equal(await getItemOrder(account, 'Lidl'), 'leite ovos pao')
+    const tickedItems = (await itemService.findListView(store.createSession(), where))?.items ?? []
+    await itemService.clear(store.createSession(), where, tickedItems, 'a-key')
+    await itemService.clear(store.createSession(), where, tickedItems, 'a-key')
+    await shops.whenIdle()
     assert.deepEqual(failures, [])
-    assert.equal(await namesIn(account, 'Lidl'), 'ovos pao leite')
+    assert.equal(await getItemOrder(account, 'Lidl'), 'ovos pao leite')
   })
 
   test('that was set by hand is moved by two trips, not by one, nor by one told twice', async () => {
     const account = await site.addAccount()
     await add(account, 'a b c', 'Lidl')
     await move(account, 'Lidl', 'c', '')
-    await walk(account, 'c a b', 'Lidl', now)
-    await walk(account, 'c a b', 'Lidl', now)
-    assert.equal(await namesIn(account, 'Lidl'), 'a b c')
-    await walk(account, 'c a b', 'Lidl', now + 7 * 24 * 60 * minute)
-    assert.equal(await namesIn(account, 'Lidl'), 'c a b')
+    await recordTrip(account, 'c a b', 'Lidl', now)
+    await recordTrip(account, 'c a b', 'Lidl', now)
+    assert.equal(await getItemOrder(account, 'Lidl'), 'a b c')
+    await recordTrip(account, 'c a b', 'Lidl', now + 7 * 24 * 60 * MINUTE_MS)
+    assert.equal(await getItemOrder(account, 'Lidl'), 'c a b')
   })
 
   test('is not learned by who does not want it', async () => {
     const account = await site.addAccount()
-    await shops.setLearning(store.begin(), account, false)
-    assert.equal((await shops.all(store.begin(), account)).learns, false)
-    await walk(account, 'a b', 'Lidl', now)
-    assert.equal(await namesIn(account, 'Lidl'), undefined)
-    await shops.setLearning(store.begin(), account, true)
-    await walk(account, 'a b', 'Lidl', now)
-    assert.equal(await namesIn(account, 'Lidl'), 'a b')
+    await shops.setLearning(store.createSession(), account, false)
+    assert.equal((await shops.getOverview(store.createSession(), account)).learns, false)
+    await recordTrip(account, 'a b', 'Lidl', now)
+    assert.equal(await getItemOrder(account, 'Lidl'), undefined)
+    await shops.setLearning(store.createSession(), account, true)
+    await recordTrip(account, 'a b', 'Lidl', now)
+    assert.equal(await getItemOrder(account, 'Lidl'), 'a b')
   })
 
   test('is forgotten, name by name or whole', async () => {
     const account = await site.addAccount()
-    await walk(account, 'c b a', 'Lidl', now)
-    await shops.moveShop(store.begin(), account, 'Lidl', 'end')
-    assert.equal(await shops.forget(store.begin(), account, 'LIDL', 'B'), true)
-    assert.equal(await shops.forget(store.begin(), account, 'LIDL', 'B'), false)
-    assert.equal(await namesIn(account, 'Lidl'), 'c a')
-    await walk(account, 'c a', 'Lidl', now + 60 * 24 * minute)
-    assert.equal(await namesIn(account, 'Lidl'), 'c a')
-    assert.equal(await shops.forget(store.begin(), account, 'lidl'), true)
-    assert.equal(await allOf(account), '')
-    assert.equal(await shops.forget(store.begin(), account, 'lidl'), false)
+    await recordTrip(account, 'c b a', 'Lidl', now)
+    await shops.moveShop(store.createSession(), account, 'Lidl', 'end')
+    assert.equal(await shops.removeOrder(store.createSession(), account, 'LIDL', 'B'), true)
+    assert.equal(await shops.removeOrder(store.createSession(), account, 'LIDL', 'B'), false)
+    assert.equal(await getItemOrder(account, 'Lidl'), 'c a')
+    await recordTrip(account, 'c a', 'Lidl', now + 60 * 24 * MINUTE_MS)
+    assert.equal(await getItemOrder(account, 'Lidl'), 'c a')
+    assert.equal(await shops.removeOrder(store.createSession(), account, 'lidl'), true)
+    assert.equal(await getShopOrder(account), '')
+    assert.equal(await shops.removeOrder(store.createSession(), account, 'lidl'), false)
   })
 
   test(`is kept for ${MAX_SHOPS} shops`, async () => {
@@ -193,10 +200,10 @@ forEachEngine('the order of shops', engine => {
     const ticked = Array.from({ length: MAX_SHOPS + 3 }, (_, shop) =>
       ['a', 'b'].map((type, index) => ({ type, shop: `Loja ${shop}`, doneAt: now + index }))
     )
-    shops.walked(account, ticked.flat())
-    await shops.settled()
+    shops.enqueueTicks(account, ticked.flat())
+    await shops.whenIdle()
     assert.deepEqual(failures, [])
-    const { names } = await orderingOf(account)
+    const { names } = await getOrdering(account)
     assert.equal(names.size, MAX_SHOPS)
   })
 
@@ -204,13 +211,13 @@ forEachEngine('the order of shops', engine => {
     const account = await site.addAccount()
     await add(account, 'b a', 'Lidl')
     await move(account, 'Lidl', 'b', 'a')
-    for (const nonsense of ['', 'x', '{}', '[1]', 'null', '{"shop":1,"names":[]}', '[{"at":1}]']) {
+    for (const corrupt of ['', 'x', '{}', '[1]', 'null', '{"shop":1,"names":[]}', '[{"at":1}]']) {
       await site.database.query(
-        `update shop_orders set ordered = '${nonsense}', trips = '${nonsense}' where account_id = ${account}`
+        `update shop_orders set ordered = '${corrupt}', trips = '${corrupt}' where account_id = ${account}`
       )
-      assert.equal(await namesIn(account, 'Lidl'), 'a b', nonsense)
-      await walk(account, 'b a', 'Lidl', now)
-      assert.equal(await namesIn(account, 'Lidl'), 'b a')
+      assert.equal(await getItemOrder(account, 'Lidl'), 'a b', corrupt)
+      await recordTrip(account, 'b a', 'Lidl', now)
+      assert.equal(await getItemOrder(account, 'Lidl'), 'b a')
     }
   })
 })

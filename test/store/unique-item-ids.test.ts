@@ -1,22 +1,22 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { migrate } from '../../src/store/migrations/migrate.ts'
-import { family, thing } from '../helper/list-fixtures.ts'
+import { buildItem, twoServerFixture } from '../helper/list-fixtures.ts'
 import { forEachEngine } from '../helper.ts'
 
 forEachEngine('migration 0018', engine => {
-  const { site, one, listWith, make, add, view } = family(engine)
+  const { site, deviceA, createAccountWithItems, createList, add, view } = twoServerFixture(engine)
 
   test('leaves an API id that is twice on a list to the older item, and touches no other list', async () => {
-    const { where } = await listWith('older', 'newer', 'newest')
-    const other = await make(where.ownerId, 'Festa')
-    await add(other, thing('elsewhere'))
-    const { where: foreign } = await listWith('foreign')
+    const { access } = await createAccountWithItems('older', 'newer', 'newest')
+    const other = await createList(access.ownerId, 'Festa')
+    await add(other, buildItem('elsewhere'))
+    const { access: foreign } = await createAccountWithItems('foreign')
     await site.database.query("update compras set uid = 'milk'")
     await site.database.query('delete from schema_migrations where version = 18')
-    await migrate(one.store.dialect)
+    await migrate(deviceA.store.dialect)
     const uids = []
-    for (const list of [where, other, foreign])
+    for (const list of [access, other, foreign])
       uids.push(...(await view(list)).items.map(({ type, uid }) => `${type} ${uid}`))
     assert.deepEqual(uids, ['newest null', 'newer null', 'older milk', 'elsewhere milk', 'foreign milk'])
   })

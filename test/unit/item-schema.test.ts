@@ -3,35 +3,35 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, test } from 'node:test'
 import Type from 'typebox'
-import { translator } from '../../src/i18n/index.ts'
-import { entryForm, itemForm, itemSchema } from '../../src/lists/items/schema.ts'
-import { digest } from '../../src/shared/crypto.ts'
-import { type Described, formOf, line, lines, whole } from '../../src/shared/form-schema.ts'
+import { getTranslatorForLanguage } from '../../src/i18n/index.ts'
+import { itemFieldsForm, legacyItemForm, legacyItemSchema } from '../../src/lists/items/schema.ts'
+import { computeDigest } from '../../src/shared/crypto.ts'
+import { defineForm, type FieldSchema, integerField, multilineField, textField } from '../../src/shared/form-schema.ts'
 import { items } from '../../src/store/tables.ts'
-import { root } from '../helper.ts'
+import { REPO_ROOT } from '../helper.ts'
 
-const wrong = 'field.quantity'
+const errorKey = 'field.quantity'
 const colours = {
-  'a line': { colour: line({ label: 'label.type' }), values: ['azul', 'verde'] },
-  lines: { colour: lines({ label: 'label.type', maxLength: 9 }), values: ['', 'azul', 'verde'] },
-  'a number': { colour: whole({ label: 'label.type', minimum: 1, maximum: 9, wrong }), values: [1, 2] }
+  'a line': { colour: textField({ label: 'label.type' }), values: ['azul', 'verde'] },
+  lines: { colour: multilineField({ label: 'label.type', maxLength: 9 }), values: ['', 'azul', 'verde'] },
+  'a number': { colour: integerField({ label: 'label.type', minimum: 1, maximum: 9, errorKey }), values: [1, 2] }
 }
 const item: Record<string, string | number> = Object.fromEntries(
-  Object.entries(itemSchema.properties).map(([key, { type }]) => [key, type === 'integer' ? 3 : `some ${key}`])
+  Object.entries(legacyItemSchema.properties).map(([key, { type }]) => [key, type === 'integer' ? 3 : `some ${key}`])
 )
-const formWith = (properties: Record<string, Described>) => formOf(Type.Object(properties))
+const formWith = (properties: Record<string, FieldSchema>) => defineForm(Type.Object(properties))
 
 test('a field of an item says that it is optional where it may be left empty, and only there', () => {
-  for (const { label, limits } of Object.values(entryForm.fields))
-    assert.equal(translator('pt')(label).endsWith('(opcional)'), !limits.includes('required'), label)
+  for (const { label, limits } of Object.values(itemFieldsForm.fields))
+    assert.equal(getTranslatorForLanguage('pt')(label).endsWith('(opcional)'), !limits.includes('required'), label)
 })
 
 describe('the digest of a key', () => {
   for (const [kind, { colour, values }] of Object.entries(colours)) {
     test(`knows a field that is added to the schema without anybody telling it: ${kind}`, () => {
       for (const properties of [
-        { ...itemSchema.properties, colour },
-        { colour, ...itemSchema.properties }
+        { ...legacyItemSchema.properties, colour },
+        { colour, ...legacyItemSchema.properties }
       ]) {
         const form = formWith(properties)
         const digests = values.map(value => form.digest({ ...item, colour: value }))
@@ -41,39 +41,39 @@ describe('the digest of a key', () => {
   }
 
   test('knows every field of an item', () => {
-    const form = formWith(itemSchema.properties)
-    const plain = form.digest(item)
-    for (const [key, { type }] of Object.entries(itemSchema.properties)) {
-      assert.notEqual(form.digest({ ...item, [key]: type === 'integer' ? 4 : 'other' }), plain, key)
+    const form = formWith(legacyItemSchema.properties)
+    const baseDigest = form.digest(item)
+    for (const [key, { type }] of Object.entries(legacyItemSchema.properties)) {
+      assert.notEqual(form.digest({ ...item, [key]: type === 'integer' ? 4 : 'other' }), baseDigest, key)
     }
   })
 
   test('does not take one field for another, nor a part of one', () => {
-    const note = (label: 'label.type') => lines({ label, maxLength: 99 })
-    const form = formWith({ a: note('label.type'), b: note('label.type'), c: line({ label: 'label.type' }) })
-    const some = ['', 'a', 'b', 'c', '1:a', 'a1:b', '1:a1:b']
-    const all = some.flatMap(a => some.flatMap(b => some.map(c => form.digest({ a, b, c }))))
-    assert.equal(new Set(all).size, some.length ** 3)
+    const note = (label: 'label.type') => multilineField({ label, maxLength: 99 })
+    const form = formWith({ a: note('label.type'), b: note('label.type'), c: textField({ label: 'label.type' }) })
+    const values = ['', 'a', 'b', 'c', '1:a', 'a1:b', '1:a1:b']
+    const digests = values.flatMap(a => values.flatMap(b => values.map(c => form.digest({ a, b, c }))))
+    assert.equal(new Set(digests).size, values.length ** 3)
   })
 
   test('of a form without the optional fields is what releases before those fields made of it', () => {
-    const old = { type: 'Pão', quantity: 2, shop: 'Padaria' }
-    const form = formWith({ ...itemSchema.properties, colour: colours.lines.colour })
-    assert.equal(form.digest({ ...old, note: '', colour: '' }), digest('Pão', 2, 'Padaria'))
+    const legacyItem = { type: 'Pão', quantity: 2, shop: 'Padaria' }
+    const form = formWith({ ...legacyItemSchema.properties, colour: colours.lines.colour })
+    assert.equal(form.digest({ ...legacyItem, note: '', colour: '' }), computeDigest('Pão', 2, 'Padaria'))
   })
 })
 
 describe('the schema of an item', () => {
   test('has the fields that the table has columns for', () => {
-    for (const name of Object.keys(itemSchema.properties)) assert.ok(name in items, name)
+    for (const name of Object.keys(legacyItemSchema.properties)) assert.ok(name in items, name)
   })
 
   test('has a message for each limit, at the field', () => {
     const form = formWith({
-      ...itemSchema.properties,
-      colour: lines({ label: 'label.type', maxLength: 5 })
+      ...legacyItemSchema.properties,
+      colour: multilineField({ label: 'label.type', maxLength: 5 })
     })
-    const good = { ...form.typed({}), product_type: 'a', quantity: '1', local: 'b' }
+    const validForm = { ...form.rawValues({}), product_type: 'a', quantity: '1', local: 'b' }
     for (const [field, value, key] of [
       ['product_type', 'x'.repeat(141), 'field.tooLong'],
       ['product_type', 'x\ny', 'field.controlCharacters'],
@@ -88,19 +88,19 @@ describe('the schema of an item', () => {
       ['colour', ['a', 'b'], 'field.repeated'],
       ['colour', 5, 'field.invalid']
     ] as const) {
-      const checked = form.check({ ...good, [field]: value })
+      const checked = form.check({ ...validForm, [field]: value })
       assert.ok(!checked.ok, `${field} ${value}`)
       assert.deepEqual(Object.keys(checked.errors), [field])
       assert.equal(checked.errors[field]?.key, key, `${field} ${value}`)
     }
-    for (const [value, taken] of [
+    for (const [value, expected] of [
       [undefined, ''],
       [' \u200b ', ''],
       ['a\r\nb\n', 'a\nb'],
       ['🍊'.repeat(5), '🍊'.repeat(5)]
     ] as const) {
-      const checked = form.check({ ...good, colour: value })
-      assert.ok(checked.ok && (checked.value as Record<string, unknown>).colour === taken, JSON.stringify(value))
+      const checked = form.check({ ...validForm, colour: value })
+      assert.ok(checked.ok && (checked.value as Record<string, unknown>).colour === expected, JSON.stringify(value))
     }
   })
 
@@ -111,8 +111,8 @@ describe('the schema of an item', () => {
       'http/auth/require-login.ts',
       'features/items/pages/list.ts'
     ]) {
-      const text = readFileSync(join(root, 'src', file), 'utf8')
-      for (const { name } of Object.values(itemForm.fields)) {
+      const text = readFileSync(join(REPO_ROOT, 'src', file), 'utf8')
+      for (const { name } of Object.values(legacyItemForm.fields)) {
         if (name !== 'quantity') assert.ok(!text.includes(`'${name}'`), `${file}: ${name}`)
       }
     }

@@ -1,17 +1,17 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { localPath } from '../../src/http/request/local-path.ts'
+import { toSafeLocalPath } from '../../src/http/request/local-path.ts'
 import { fc } from '../helper/fast-check.ts'
-import { cases } from '../helper/quick-run.ts'
+import { scaledCaseCount } from '../helper/quick-run.ts'
 
 const site = 'https://shop.example'
 
 /** Where a browser on this site goes when told `path`. */
-const goesTo = (path: string) => new URL(path, `${site}/login`)
+const resolveInBrowser = (path: string) => new URL(path, `${site}/login`)
 
 describe('a path from outside', () => {
   test('that stays on the site is kept, as a browser reads it', () => {
-    for (const [given, read] of [
+    for (const [input, expected] of [
       ['/', '/'],
       ['/conta', '/conta'],
       ['/carrinho/?before=7', '/carrinho/?before=7'],
@@ -22,12 +22,12 @@ describe('a path from outside', () => {
       ['/@evil.test', '/@evil.test'],
       ['/:80/x', '/:80/x']
     ] as const) {
-      assert.equal(localPath(given), read, given)
+      assert.equal(toSafeLocalPath(input), expected, input)
     }
   })
 
   test('that leaves the site, in whatever disguise, is none', () => {
-    for (const given of [
+    for (const input of [
       '//evil.test',
       '///evil.test',
       '/.//evil.test',
@@ -55,10 +55,10 @@ describe('a path from outside', () => {
       '',
       `/${'x'.repeat(4000)}`
     ]) {
-      assert.equal(localPath(given), undefined, JSON.stringify(given))
+      assert.equal(toSafeLocalPath(input), undefined, JSON.stringify(input))
     }
-    for (const given of [undefined, null, 7, ['/conta'], { toString: () => '/conta' }]) {
-      assert.equal(localPath(given), undefined)
+    for (const input of [undefined, null, 7, ['/conta'], { toString: () => '/conta' }]) {
+      assert.equal(toSafeLocalPath(input), undefined)
     }
   })
 
@@ -79,7 +79,7 @@ describe('a path from outside', () => {
       { weight: 1, arbitrary: fc.string({ unit: 'binary', maxLength: 5 }) }
     )
     const paths = fc.array(piece, { maxLength: 12 }).map(pieces => pieces.join(''))
-    let kept = 0
+    let accepted = 0
     fc.assert(
       fc.property(
         fc.oneof(
@@ -88,18 +88,18 @@ describe('a path from outside', () => {
           fc.webUrl(),
           fc.string()
         ),
-        given => {
-          const path = localPath(given)
+        input => {
+          const path = toSafeLocalPath(input)
           if (path === undefined) return
-          kept += 1
+          accepted += 1
           assert.match(path, /^\/(?!\/)[\x21-\x7e]*$/)
           assert.ok(!path.includes('\\') || path.indexOf('\\') > path.search(/[?#]/), path)
-          assert.equal(goesTo(path).origin, site)
-          assert.equal(localPath(path), path, 'and it stays as it is')
+          assert.equal(resolveInBrowser(path).origin, site)
+          assert.equal(toSafeLocalPath(path), path, 'and it stays as it is')
         }
       ),
-      { numRuns: cases(5000) }
+      { numRuns: scaledCaseCount(5000) }
     )
-    assert.ok(kept > cases(500), `only ${kept} were looked at`)
+    assert.ok(accepted > scaledCaseCount(500), `only ${accepted} were looked at`)
   })
 })

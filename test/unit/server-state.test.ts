@@ -1,27 +1,27 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { Lifecycle } from '../../src/cluster/server-state.ts'
+import { ServerState } from '../../src/cluster/server-state.ts'
 
-const schema = { found: 1, known: 1, problem: undefined, uncontracted: [] }
+const schema = { found: 1, known: 1, problem: undefined, pendingContracts: [] }
 
 test('a database that no server had is told so when another has it back first, whatever was heard of it meanwhile', () => {
-  const lifecycle = new Lifecycle('web01', 10_000)
-  lifecycle.peers = 1
-  const told: [string, boolean][] = []
-  lifecycle.onElsewhere((server, wasLost) => void told.push([server, wasLost]))
+  const serverState = new ServerState('web01', 10_000)
+  serverState.peerCount = 1
+  const events: [string, boolean][] = []
+  serverState.onPeerOnly((server, wasLost) => void events.push([server, wasLost]))
 
-  lifecycle.databaseAnswered(schema)
-  lifecycle.databaseSilent()
-  lifecycle.peersAnswered(undefined)
+  serverState.recordDatabaseResponse(schema)
+  serverState.markDatabaseUnresponsive()
+  serverState.recordPeerCheck(undefined)
   // A pgpool without a primary takes connections, and answers nothing.
-  lifecycle.databaseHeard()
-  lifecycle.databaseSilent()
-  lifecycle.peersAnswered('web02')
-  assert.deepEqual(told, [['web02', true]])
+  serverState.markDatabaseReachable()
+  serverState.markDatabaseUnresponsive()
+  serverState.recordPeerCheck('web02')
+  assert.deepEqual(events, [['web02', true]])
 
-  lifecycle.databaseAnswered(schema)
-  lifecycle.databaseHeard()
-  lifecycle.databaseSilent()
-  lifecycle.peersAnswered('web02')
-  assert.deepEqual(told.at(-1), ['web02', false], 'this one alone lost it')
+  serverState.recordDatabaseResponse(schema)
+  serverState.markDatabaseReachable()
+  serverState.markDatabaseUnresponsive()
+  serverState.recordPeerCheck('web02')
+  assert.deepEqual(events.at(-1), ['web02', false], 'this one alone lost it')
 })

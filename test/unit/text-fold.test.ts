@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { fold } from '../../src/shared/text.ts'
+import { foldText } from '../../src/shared/text.ts'
 import { fc } from '../helper/fast-check.ts'
-import { cases } from '../helper/quick-run.ts'
+import { scaledCaseCount } from '../helper/quick-run.ts'
 
 describe('a folded name', () => {
-  const same = [
+  const equivalentNames = [
     ['Pão', 'pao', 'PÃO', 'pa\u0303o', ' Pão '],
     ['Açúcar  amarelo', 'acucar amarelo', 'AÇÚCAR\u00a0AMARELO', 'Açúcar\tamarelo'],
     ['Piña', 'pina', 'PIÑA'],
@@ -33,37 +33,37 @@ describe('a folded name', () => {
     ['Żółty', 'zolty'],
     ['Salı', 'sali']
   ]
-  for (const names of same) {
+  for (const names of equivalentNames) {
     test(`is one for ${names.map(name => `“${name}”`).join(', ')}`, () => {
-      assert.deepEqual([...new Set(names.map(fold))], [fold(names[1] ?? '')])
+      assert.deepEqual([...new Set(names.map(foldText))], [foldText(names[1] ?? '')])
     })
   }
 
   test('keeps apart what is apart', () => {
     const names = ['leite', 'leites', 'leite meio gordo', '7up', 'coca-cola', '🥚', '🥛', '牛奶', '牛肉']
-    assert.equal(new Set(names.map(fold)).size, names.length)
+    assert.equal(new Set(names.map(foldText)).size, names.length)
   })
 
   test('keeps the marks that make other words in other scripts', () => {
-    assert.notEqual(fold('が'), fold('か'))
-    assert.notEqual(fold('कि'), fold('क'))
+    assert.notEqual(foldText('が'), foldText('か'))
+    assert.notEqual(foldText('कि'), foldText('क'))
   })
 
   test('of plain letters is what it is beside a letter with an accent', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'binary-ascii', maxLength: 60 }), name => {
-        assert.equal(fold(`${name}e`), fold(`${name}é`))
+        assert.equal(foldText(`${name}e`), foldText(`${name}é`))
       }),
-      { numRuns: cases(5000) }
+      { numRuns: scaledCaseCount(5000) }
     )
   })
 
   test('stays as it is when it is folded again', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'binary', maxLength: 300 }), name => {
-        assert.equal(fold(fold(name)), fold(name))
+        assert.equal(foldText(foldText(name)), foldText(name))
       }),
-      { numRuns: cases(5000) }
+      { numRuns: scaledCaseCount(5000) }
     )
   })
 })

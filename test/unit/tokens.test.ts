@@ -1,43 +1,46 @@
 import assert from 'node:assert/strict'
 import { randomBytes } from 'node:crypto'
 import { describe, test } from 'node:test'
-import { isWholeToken, SECRET_BYTES, tokenFrom } from '../../src/accounts/tokens/service.ts'
+import { encodeToken, isWellFormedToken, TOKEN_SECRET_BYTES } from '../../src/accounts/tokens/service.ts'
 import { fc } from '../helper/fast-check.ts'
-import { cases } from '../helper/quick-run.ts'
+import { scaledCaseCount } from '../helper/quick-run.ts'
 
-const newToken = () => tokenFrom(randomBytes(SECRET_BYTES))
+const newToken = () => encodeToken(randomBytes(TOKEN_SECRET_BYTES))
 
 describe('a token', () => {
   test('is never made twice, and has at least 160 random bits', () => {
-    const made = Array.from({ length: 2000 }, newToken)
-    assert.equal(new Set(made).size, made.length)
-    for (const token of made) assert.match(token, /^carrinho_[\dA-Za-z]{38}$/)
+    const tokens = Array.from({ length: 2000 }, newToken)
+    assert.equal(new Set(tokens).size, tokens.length)
+    for (const token of tokens) assert.match(token, /^carrinho_[\dA-Za-z]{38}$/)
     // 32 characters before the checksum, each of which takes all of 62 values.
-    const seen = Array.from({ length: 32 }, (_, at) => new Set(made.map(token => token['carrinho_'.length + at])))
-    assert.ok(seen.every(values => values.size === 62))
+    const charactersByPosition = Array.from(
+      { length: 32 },
+      (_, index) => new Set(tokens.map(token => token['carrinho_'.length + index]))
+    )
+    assert.ok(charactersByPosition.every(values => values.size === 62))
     assert.ok(32 * Math.log2(62) >= 160)
   })
 
   test('is told apart from one with any other character, or two that changed places', () => {
     const alphabet = [...'0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz']
     fc.assert(
-      fc.property(fc.integer({ min: 9, max: 46 }), fc.constantFrom(...alphabet), (at, other) => {
+      fc.property(fc.integer({ min: 9, max: 46 }), fc.constantFrom(...alphabet), (index, replacement) => {
         const token = newToken()
-        const mistyped = token.slice(0, at) + other + token.slice(at + 1)
-        assert.equal(isWholeToken(mistyped), mistyped === token)
-        const [a = '', b = ''] = token.slice(at - 1, at + 1)
-        if (at === 9) return
-        const swapped = token.slice(0, at - 1) + b + a + token.slice(at + 1)
-        assert.equal(isWholeToken(swapped), swapped === token)
+        const mistyped = token.slice(0, index) + replacement + token.slice(index + 1)
+        assert.equal(isWellFormedToken(mistyped), mistyped === token)
+        const [a = '', b = ''] = token.slice(index - 1, index + 1)
+        if (index === 9) return
+        const swapped = token.slice(0, index - 1) + b + a + token.slice(index + 1)
+        assert.equal(isWellFormedToken(swapped), swapped === token)
       }),
-      { numRuns: cases(2000) }
+      { numRuns: scaledCaseCount(2000) }
     )
   })
 
   test('is none when cut off, prolonged, or something else', () => {
     const token = newToken()
-    assert.ok(isWholeToken(token))
-    for (const other of [
+    assert.ok(isWellFormedToken(token))
+    for (const malformed of [
       '',
       'carrinho_',
       token.slice(0, -1),
@@ -46,7 +49,7 @@ describe('a token', () => {
       token.toUpperCase(),
       `${token}\n`
     ]) {
-      assert.ok(!isWholeToken(other), other)
+      assert.ok(!isWellFormedToken(malformed), malformed)
     }
   })
 })

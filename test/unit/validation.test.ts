@@ -3,26 +3,26 @@ import { describe, test } from 'node:test'
 import Fastify from 'fastify'
 import { checkPasswordChange, loginForm, signupForm } from '../../src/accounts/schema.ts'
 import { Problem } from '../../src/http/api/problem.ts'
-import { validation } from '../../src/http/api/validation.ts'
+import { registerSchemaValidation } from '../../src/http/api/validation.ts'
 import { parseId } from '../../src/lists/ids.ts'
-import { itemForm } from '../../src/lists/items/schema.ts'
-import type { Checked, RawForm } from '../../src/shared/form-schema.ts'
-import { emailKey } from '../../src/shared/normalize-email.ts'
+import { legacyItemForm } from '../../src/lists/items/schema.ts'
+import type { RawForm, ValidationResult } from '../../src/shared/form-schema.ts'
+import { toLoginKey } from '../../src/shared/normalize-email.ts'
 import { fc } from '../helper/fast-check.ts'
 
-const { check: checkItem } = itemForm
+const { check: checkItem } = legacyItemForm
 const { check: checkLogin } = loginForm
 const { check: checkSignup } = signupForm
 
 const letters = fc.string({ unit: 'grapheme', minLength: 1, maxLength: 40 }).filter(text => /[\p{L}\p{N}]/u.test(text))
-const clean = letters
+const visibleText = letters
   .map(text => text.replace(/[\p{Cc}\p{Cs}\u2028\u2029]/gu, ''))
   .filter(text => /[\p{L}\p{N}]/u.test(text))
 
 describe('an item', () => {
   test('of visible text and a number from 1 to 9999 is taken as it is', () => {
     fc.assert(
-      fc.property(clean, fc.integer({ min: 1, max: 9999 }), clean, (type, quantity, shop) => {
+      fc.property(visibleText, fc.integer({ min: 1, max: 9999 }), visibleText, (type, quantity, shop) => {
         fc.pre([...type].length <= 140 && [...shop].length <= 140)
         const checked = checkItem({ product_type: type, quantity: String(quantity), local: shop })
         assert.deepEqual(checked, { ok: true, value: { type: type.trim(), quantity, shop: shop.trim(), note: '' } })
@@ -33,24 +33,30 @@ describe('an item', () => {
   test('with any control character in it is refused at that field', () => {
     const control = fc.oneof(fc.integer({ min: 0, max: 0x1f }), fc.integer({ min: 0x7f, max: 0x9f }))
     fc.assert(
-      fc.property(clean, control, clean, fc.constantFrom('product_type', 'local'), (before, code, after, field) => {
-        const text = `${before}${String.fromCodePoint(code)}${after}`
-        const checked = checkItem({ product_type: 'a', quantity: '1', local: 'b', [field]: text })
-        assert.ok(!checked.ok)
-        assert.deepEqual(Object.keys(checked.errors), [field])
-      })
+      fc.property(
+        visibleText,
+        control,
+        visibleText,
+        fc.constantFrom('product_type', 'local'),
+        (before, code, after, field) => {
+          const text = `${before}${String.fromCodePoint(code)}${after}`
+          const checked = checkItem({ product_type: 'a', quantity: '1', local: 'b', [field]: text })
+          assert.ok(!checked.ok)
+          assert.deepEqual(Object.keys(checked.errors), [field])
+        }
+      )
     )
   })
 
   test('whose quantity is any other number, or none, is refused', () => {
-    const other = fc.oneof(
+    const invalidQuantity = fc.oneof(
       fc.integer({ max: 0 }).map(String),
       fc.integer({ min: 10_000 }).map(String),
       fc.double({ noInteger: true }).map(String),
       fc.string().filter(text => !/^\s*0*\d{1,4}\s*$/.test(text))
     )
     fc.assert(
-      fc.property(other, quantity => {
+      fc.property(invalidQuantity, quantity => {
         const checked = checkItem({ product_type: 'a', quantity, local: 'b' })
         assert.ok(!checked.ok)
         assert.deepEqual(Object.keys(checked.errors), ['quantity'])
@@ -91,7 +97,7 @@ describe('any form at all', () => {
 
   test('is taken or refused with a message for a field of its own, never an exception', () => {
     const owner = { name: 'Ana Sousa', email: 'ana@example.org' }
-    const forms: { check: (form: RawForm) => Checked<unknown>; names: string[] }[] = [
+    const forms: { check: (form: RawForm) => ValidationResult<unknown>; names: string[] }[] = [
       { check: checkItem, names: ['product_type', 'quantity', 'local'] },
       { check: checkLogin, names: ['email', 'password'] },
       { check: checkSignup, names: ['name', 'email', 'password'] },
@@ -108,9 +114,9 @@ describe('any form at all', () => {
           const form = Object.fromEntries(names.map((name, index) => [name, values[index]]))
           const checked = check(form)
           if (checked.ok) return
-          const wrong = Object.entries(checked.errors)
-          assert.ok(wrong.length > 0)
-          for (const [name, error] of wrong) {
+          const errors = Object.entries(checked.errors)
+          assert.ok(errors.length > 0)
+          for (const [name, error] of errors) {
             assert.ok(names.includes(name))
             assert.match(String(error?.key), /^field\./)
           }
@@ -142,7 +148,7 @@ test('an id is a positive number that the databases can hold, or nothing', () =>
 test('an e-mail is one account, in whatever case', () => {
   fc.assert(
     fc.property(fc.emailAddress(), email => {
-      assert.equal(emailKey(email.toUpperCase()), emailKey(` ${email.toLowerCase()} `))
+      assert.equal(toLoginKey(email.toUpperCase()), toLoginKey(` ${email.toLowerCase()} `))
     })
   )
 })
@@ -162,27 +168,29 @@ describe('what nobody can see', () => {
     '\u3164',
     '\u{e0041}'
   ]
-  const address = 'ana.josé@exemplo.pt'
+  const EMAIL = 'ana.josé@exemplo.pt'
 
   test('in an e-mail, or around it, or how its accents are made, makes no other account of it', () => {
-    const place = fc.integer({ min: 0, max: address.length })
+    const position = fc.integer({ min: 0, max: EMAIL.length })
     fc.assert(
       fc.property(
-        place,
+        position,
         fc.array(fc.constantFrom(...invisible), { maxLength: 3 }),
         fc.constantFrom('', ' ', '\t', '\r\n', '\u00a0'),
         fc.constantFrom('NFC', 'NFD'),
         fc.boolean(),
-        (at, marks, around, form, capitals) => {
-          const plain = capitals ? address.toUpperCase() : address
-          const pasted = `${around}${plain.slice(0, at)}${marks.join('')}${plain.slice(at)}${around}`.normalize(form)
-          assert.equal(emailKey(pasted), address)
+        (index, marks, padding, form, isUpperCase) => {
+          const plain = isUpperCase ? EMAIL.toUpperCase() : EMAIL
+          const pasted = `${padding}${plain.slice(0, index)}${marks.join('')}${plain.slice(index)}${padding}`.normalize(
+            form
+          )
+          assert.equal(toLoginKey(pasted), EMAIL)
           const signup = checkSignup({ name: 'Ana', email: pasted, password: 'uma frase curta' })
           assert.ok(signup.ok)
           assert.equal(signup.value.email, plain)
           const login = checkLogin({ email: pasted, password: 'x' })
           assert.ok(login.ok)
-          assert.equal(emailKey(login.value.email), address)
+          assert.equal(toLoginKey(login.value.email), EMAIL)
         }
       )
     )
@@ -226,16 +234,20 @@ describe('what nobody can see', () => {
   })
 
   test('a new password is taken composed, however it was typed, and the repetition with it', () => {
-    const typed = 'pão com maçã'
-    for (const [first, again] of [
+    const password = 'pão com maçã'
+    for (const [first, repeated] of [
       ['NFC', 'NFD'],
       ['NFD', 'NFC'],
       ['NFD', 'NFD']
     ] as const) {
-      const form = { password: 'x', new_password: typed.normalize(first), new_password_again: typed.normalize(again) }
+      const form = {
+        password: 'x',
+        new_password: password.normalize(first),
+        new_password_again: password.normalize(repeated)
+      }
       const checked = checkPasswordChange(form, { name: 'Ana', email: 'ana@exemplo.pt' })
       assert.ok(checked.ok)
-      assert.equal(checked.value.next, typed)
+      assert.equal(checked.value.next, password)
     }
     const long = 'pão e maçã; '.repeat(22).slice(0, 256).normalize('NFD')
     assert.ok(checkLogin({ email: 'a@b.pt', password: long }).ok)
@@ -246,7 +258,7 @@ describe('what nobody can see', () => {
 describe('a body of the API', () => {
   test('is told for each field what it may be, of whatever kind the field is', async () => {
     const app = Fastify()
-    validation(app)
+    registerSchemaValidation(app)
     const properties = {
       scope: { type: 'string', enum: ['read', 'write'] },
       days: { type: 'integer', minimum: 1, maximum: 9 },
@@ -255,16 +267,16 @@ describe('a body of the API', () => {
     app.post('/', { schema: { body: { type: 'object', properties, required: ['scope'] } } }, () => 'taken')
     app.setErrorHandler(problem => {
       assert.ok(problem instanceof Problem, String(problem))
-      return problem.rest.fields?.map(({ pointer, error }) => [pointer, error.key, error.params])
+      return problem.options.fields?.map(({ pointer, error }) => [pointer, error.key, error.params])
     })
-    const said = async (payload: object) => (await app.inject({ method: 'POST', url: '/', payload })).body
-    assert.equal(await said({ scope: 'read', days: 9, name: 'pão' }), 'taken')
-    assert.deepEqual(JSON.parse(await said({ scope: 'all', days: 0, name: 'leite' })), [
+    const post = async (payload: object) => (await app.inject({ method: 'POST', url: '/', payload })).body
+    assert.equal(await post({ scope: 'read', days: 9, name: 'pão' }), 'taken')
+    assert.deepEqual(JSON.parse(await post({ scope: 'all', days: 0, name: 'leite' })), [
       ['/scope', 'problem.field.oneOf', { values: 'read, write' }],
       ['/days', 'problem.field.least', { min: 1 }],
       ['/name', 'field.tooLong', { max: 3 }]
     ])
-    assert.deepEqual(JSON.parse(await said({})), [['/scope', 'field.required', null]])
+    assert.deepEqual(JSON.parse(await post({})), [['/scope', 'field.required', null]])
     await app.close()
   })
 })

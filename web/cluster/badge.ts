@@ -1,8 +1,8 @@
-import { make } from '../shared/dom.ts'
+import { createElement } from '../shared/dom.ts'
 
 /** A mark as a badge. Screen readers skip it, and read the name beside it. */
-export function chip({ text, colour }: { text: string; colour: number | 'bad' }, isNode: boolean): HTMLElement {
-  const element = make('span', isNode ? 'mark node' : 'mark', text)
+export function createBadge({ text, colour }: { text: string; colour: number | 'bad' }, isNode: boolean): HTMLElement {
+  const element = createElement('span', isNode ? 'mark node' : 'mark', text)
   element.dataset.colour = String(colour)
   element.setAttribute('aria-hidden', 'true')
   return element

@@ -1,140 +1,153 @@
-import { get, setText } from '../shared/dom.ts'
-import { say } from '../shared/texts.ts'
-import type { Fault } from './fault-list.ts'
-import { whole } from './formats.ts'
-import { absenceFinder, type Gap, gapFinder } from './gaps.ts'
-import { letter, markMaker, number } from './marks.ts'
-import { type Identity, type Question, startAsking } from './prober.ts'
+import { queryRequired, setText } from '../shared/dom.ts'
+import { t } from '../shared/texts.ts'
+import type { ObservedFault } from './fault-list.ts'
+import { integerFormat } from './formats.ts'
+import { createAbsenceDetector, createGapDetector, type ResponseGap } from './gaps.ts'
+import { createMarkAssigner, toLetterMark, toNumberMark } from './marks.ts'
+import { type ClusterProbe, type ResponderIdentity, startProbing } from './prober.ts'
 
 /** Slower answers count as gaps: a person notices them. */
-const slowMs = 600
+const SLOW_RESPONSE_MS = 600
 /** Gaps less than this apart count as one fault. */
-const sameFaultMs = 1_500
+const MERGE_GAPS_WITHIN_MS = 1_500
 
-interface AskedQuestion extends Question {
+interface DisplayedProbe extends ClusterProbe {
   cell?: Element
 }
 
-interface GapFault extends Fault {
+interface GapFault extends ObservedFault {
   toMs: number
   ms: number
   failures: number
   cell: Element | undefined
 }
 
-const gapTexts = { gap: 'cluster.js.gap', 'gap database': 'cluster.js.databaseGap' } as const
+const GAP_MESSAGE_KEYS = { gap: 'cluster.js.gap', 'gap database': 'cluster.js.databaseGap' } as const
 
 /** Around the whole page: asks who answers, and tells the panels what came of it. */
 class ClusterWatch extends HTMLElement {
-  private readonly servers = markMaker(letter)
-  private readonly nodes = markMaker(number)
-  private readonly webGaps = gapFinder<AskedQuestion>(({ answer }) => answer !== undefined, slowMs)
-  private readonly databaseGaps = gapFinder<AskedQuestion>(({ answer }) => answer?.node !== undefined, slowMs)
-  private readonly absences = { web: absenceFinder(), database: absenceFinder() }
+  private readonly getServerMark = createMarkAssigner(toLetterMark)
+  private readonly getNodeMark = createMarkAssigner(toNumberMark)
+  private readonly webGaps = createGapDetector<DisplayedProbe>(
+    ({ identity }) => identity !== undefined,
+    SLOW_RESPONSE_MS
+  )
+  private readonly databaseGaps = createGapDetector<DisplayedProbe>(
+    ({ identity }) => identity?.node !== undefined,
+    SLOW_RESPONSE_MS
+  )
+  private readonly absences = { web: createAbsenceDetector(), database: createAbsenceDetector() }
   private failures = 0
   private lastGoodAt: number | undefined
   /** The balancer that has the virtual address. */
-  private holder: string | undefined
+  private activeBalancer: string | undefined
   private isPaused = false
 
   connectedCallback(): void {
     // Once the page is whole; what needs scripts is shown, what says that they do not run is hidden.
-    for (const id of ['pause', 'restart', 'answers', 'faults', 'counts', 'ledger']) get(this, `#${id}`).hidden = false
+    for (const id of ['pause', 'restart', 'answers', 'faults', 'counts', 'ledger'])
+      queryRequired(this, `#${id}`).hidden = false
     for (const element of this.querySelectorAll<HTMLElement>('[data-without-scripts]')) element.hidden = true
 
-    const asking = startAsking({
-      sent: question => this.sent(question),
-      settled: question => this.settled(question),
-      interrupted: () => this.forget()
+    const prober = startProbing({
+      onSent: probe => this.onSent(probe),
+      onSettled: probe => this.onSettled(probe),
+      onInterrupted: () => this.resetTiming()
     })
-    get(this, '#pause').addEventListener('click', ({ currentTarget }) => {
+    queryRequired(this, '#pause').addEventListener('click', ({ currentTarget }) => {
       this.isPaused = !this.isPaused
-      asking.pause(this.isPaused)
-      setText(currentTarget as Element, say(this.isPaused ? 'cluster.js.resume' : 'cluster.js.pause'))
-      this.showPulse()
+      prober.pause(this.isPaused)
+      setText(currentTarget as Element, t(this.isPaused ? 'cluster.js.resume' : 'cluster.js.pause'))
+      this.showStatus()
     })
-    get(this, '#restart').addEventListener('click', () => {
-      asking.pause(this.isPaused)
+    queryRequired(this, '#restart').addEventListener('click', () => {
+      prober.pause(this.isPaused)
       this.restart()
     })
     this.addEventListener('faults-compared', () => this.panel('fault-list').draw())
     this.addEventListener('news', event => this.announce((event as CustomEvent<string>).detail))
-    setInterval(() => this.showPulse(), 250)
+    setInterval(() => this.showStatus(), 250)
   }
 
   private panel<Tag extends keyof HTMLElementTagNameMap>(tag: Tag): HTMLElementTagNameMap[Tag] {
-    return get<HTMLElementTagNameMap[Tag]>(this, tag)
+    return queryRequired<HTMLElementTagNameMap[Tag]>(this, tag)
   }
 
   /** Read out by screen readers: what happened, not each answer. */
   private announce(text: string): void {
-    setText(get(this, '#announce'), text)
+    setText(queryRequired(this, '#announce'), text)
   }
 
-  private sent(question: AskedQuestion): void {
-    question.cell = this.panel('answer-strip').take()
-    this.webGaps.add(question)
-    this.databaseGaps.add(question)
+  private onSent(probe: DisplayedProbe): void {
+    probe.cell = this.panel('answer-strip').takeCell()
+    this.webGaps.add(probe)
+    this.databaseGaps.add(probe)
   }
 
-  private settled({ answer, cell, arrivedAt }: AskedQuestion): void {
-    if (answer && cell) this.answered(answer, cell, arrivedAt ?? 0)
+  private onSettled({ identity, cell, arrivedAt }: DisplayedProbe): void {
+    if (identity && cell) this.showResponse(identity, cell, arrivedAt ?? 0)
     else {
       this.failures += 1
-      if (cell) this.panel('answer-strip').fail(cell)
+      if (cell) this.panel('answer-strip').showFailure(cell)
     }
     const gaps = this.webGaps.takeEnded()
-    for (const gap of gaps) this.noteGap('gap', gap)
+    for (const gap of gaps) this.recordGap('gap', gap)
     for (const gap of this.databaseGaps.takeEnded()) {
       // Without a web server there is no database either: that is told once.
-      if (!gaps.some(({ toMs }) => Math.abs(toMs - gap.toMs) < 50)) this.noteGap('gap database', gap)
+      if (!gaps.some(({ toMs }) => Math.abs(toMs - gap.toMs) < 50)) this.recordGap('gap database', gap)
     }
     this.panel('answer-shares').draw()
   }
 
-  private answered(answer: Identity, cell: Element, arrivedAt: number): void {
-    const server = this.servers(answer.server)
-    const node = answer.node ? this.nodes(answer.node) : undefined
+  private showResponse(identity: ResponderIdentity, cell: Element, arrivedAt: number): void {
+    const server = this.getServerMark(identity.server)
+    const node = identity.node ? this.getNodeMark(identity.node) : undefined
     const shares = this.panel('answer-shares')
     shares.count(server, false)
     if (node) shares.count(node, true)
-    this.panel('answer-strip').answer(cell, server, node)
-    this.panel('request-path').show(answer, server, node)
+    this.panel('answer-strip').showResponse(cell, server, node)
+    this.panel('request-path').show(identity, server, node)
     this.lastGoodAt = Math.max(this.lastGoodAt ?? 0, arrivedAt)
-    this.hear(answer)
+    this.detectTopologyChanges(identity)
   }
 
-  private hear({ server, node, balancer, address }: Identity): void {
-    const changes = [...this.absences.web.heard(server), ...(node ? this.absences.database.heard(node) : [])]
+  private detectTopologyChanges({ server, node, balancer, address }: ResponderIdentity): void {
+    const changes = [
+      ...this.absences.web.recordResponse(server),
+      ...(node ? this.absences.database.recordResponse(node) : [])
+    ]
     for (const { change, name } of changes) {
-      this.note({ kind: change, at: Date.now(), text: say(`cluster.js.${change}`, { name }) })
+      this.recordFault({ kind: change, at: Date.now(), text: t(`cluster.js.${change}`, { name }) })
     }
     if (!address || !balancer) return
-    if (this.holder && this.holder !== balancer) {
-      this.note({ kind: 'holder', at: Date.now(), text: say('cluster.js.holder', { name: balancer }) })
+    if (this.activeBalancer && this.activeBalancer !== balancer) {
+      this.recordFault({ kind: 'holder', at: Date.now(), text: t('cluster.js.holder', { name: balancer }) })
     }
-    this.holder = balancer
+    this.activeBalancer = balancer
   }
 
-  private note(fault: Fault): void {
+  private recordFault(fault: ObservedFault): void {
     this.announce(fault.text)
     this.panel('fault-list').add(fault)
     this.panel('ledger-panel').compareSoon(fault)
   }
 
-  private noteGap(kind: keyof typeof gapTexts, { fromMs, toMs, ms, failures, question }: Gap<AskedQuestion>): void {
-    const { cell, at } = question
+  private recordGap(
+    kind: keyof typeof GAP_MESSAGE_KEYS,
+    { fromMs, toMs, ms, failures, probe }: ResponseGap<DisplayedProbe>
+  ): void {
+    const { cell, at } = probe
     const strip = this.panel('answer-strip')
-    if (cell) strip.label(cell, say('cluster.js.gapMark', { ms: whole.format(ms) }))
-    const isSameKind = (fault: Fault): fault is GapFault => fault.kind === kind
+    if (cell) strip.setLabel(cell, t('cluster.js.gapMark', { ms: integerFormat.format(ms) }))
+    const isSameKind = (fault: ObservedFault): fault is GapFault => fault.kind === kind
     const last = this.panel('fault-list').find(isSameKind)
-    if (!last || fromMs - last.toMs >= sameFaultMs) {
+    if (!last || fromMs - last.toMs >= MERGE_GAPS_WITHIN_MS) {
       const gap: GapFault = { kind, at, text: describeGap(kind, ms, failures), toMs, ms, failures, cell }
-      this.note(gap)
+      this.recordFault(gap)
       return
     }
     const [longer, shorter] = ms >= last.ms ? [cell, last.cell] : [last.cell, cell]
-    if (shorter) strip.unlabel(shorter)
+    if (shorter) strip.removeLabel(shorter)
     Object.assign(last, { cell: longer, ms: Math.max(ms, last.ms), failures: last.failures + failures, toMs })
     last.text = describeGap(kind, last.ms, last.failures)
     this.panel('fault-list').draw()
@@ -142,35 +155,35 @@ class ClusterWatch extends HTMLElement {
   }
 
   /** Resets the timing after an interruption. Who answered is remembered, so that a server that died meanwhile is noticed. */
-  private forget(): void {
-    this.panel('answer-strip').drop()
-    for (const finder of [this.webGaps, this.databaseGaps]) finder.forget()
+  private resetTiming(): void {
+    this.panel('answer-strip').cancelPending()
+    for (const detector of [this.webGaps, this.databaseGaps]) detector.reset()
     this.lastGoodAt = undefined
-    this.holder = undefined
+    this.activeBalancer = undefined
   }
 
   private restart(): void {
-    for (const finder of [this.absences.web, this.absences.database]) finder.forget()
+    for (const detector of [this.absences.web, this.absences.database]) detector.reset()
     this.panel('answer-strip').clear()
     this.panel('answer-shares').clear()
     this.panel('fault-list').clear()
     this.failures = 0
   }
 
-  private showPulse(): void {
+  private showStatus(): void {
     this.panel('answer-pulse').show({
       isPaused: this.isPaused,
-      silentMs: this.lastGoodAt === undefined ? undefined : performance.now() - this.lastGoodAt,
-      slowMs,
-      good: this.panel('answer-shares').answers,
+      msSinceSuccess: this.lastGoodAt === undefined ? undefined : performance.now() - this.lastGoodAt,
+      outageAfterMs: SLOW_RESPONSE_MS,
+      good: this.panel('answer-shares').responseCount,
       failed: this.failures
     })
   }
 }
 
-function describeGap(kind: keyof typeof gapTexts, ms: number, failures: number): string {
-  const lost = failures > 0 ? `, ${say('cluster.js.failures', { count: failures })}` : ''
-  return say(gapTexts[kind], { ms: whole.format(ms) }) + lost
+function describeGap(kind: keyof typeof GAP_MESSAGE_KEYS, ms: number, failures: number): string {
+  const failureText = failures > 0 ? `, ${t('cluster.js.failures', { count: failures })}` : ''
+  return t(GAP_MESSAGE_KEYS[kind], { ms: integerFormat.format(ms) }) + failureText
 }
 
 customElements.define('cluster-watch', ClusterWatch)

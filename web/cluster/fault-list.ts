@@ -1,31 +1,31 @@
-import { get, make } from '../shared/dom.ts'
-import { say } from '../shared/texts.ts'
-import { clock } from './formats.ts'
-import { compared, type Result, signs } from './ledger.ts'
+import { createElement, queryRequired } from '../shared/dom.ts'
+import { t } from '../shared/texts.ts'
+import { timeOfDayFormat } from './formats.ts'
+import { type LedgerComparison, toComparisonCounts, VERDICT_SYMBOLS } from './ledger.ts'
 
-const kept = 6
+const MAX_FAULTS = 6
 
-export interface Fault {
+export interface ObservedFault {
   /** Also its class. */
   kind: string
   /** The time of day. */
   at: number
   text: string
   /** What the ledger found after it. */
-  result?: Result
+  result?: LedgerComparison
 }
 
 /** What happened lately, the newest first, and whether anything was lost by it. */
 class FaultList extends HTMLElement {
-  private faults: Fault[] = []
+  private faults: ObservedFault[] = []
 
-  add(fault: Fault): void {
-    this.faults = [fault, ...this.faults].slice(0, kept)
+  add(fault: ObservedFault): void {
+    this.faults = [fault, ...this.faults].slice(0, MAX_FAULTS)
     this.draw()
   }
 
-  find<F extends Fault>(isWanted: (fault: Fault) => fault is F): F | undefined {
-    return this.faults.find(isWanted)
+  find<F extends ObservedFault>(predicate: (fault: ObservedFault) => fault is F): F | undefined {
+    return this.faults.find(predicate)
   }
 
   clear(): void {
@@ -34,17 +34,17 @@ class FaultList extends HTMLElement {
   }
 
   draw(): void {
-    get(this, '#no-events').hidden = this.faults.length > 0
-    get(this, '#events').replaceChildren(...this.faults.map(toItem))
+    queryRequired(this, '#no-events').hidden = this.faults.length > 0
+    queryRequired(this, '#events').replaceChildren(...this.faults.map(createFaultItem))
   }
 }
 
-function toItem({ kind, at, text, result }: Fault): HTMLElement {
-  const item = make('li', kind)
-  item.append(make('time', '', clock.format(at)), ' ', make('span', 'what', text))
+function createFaultItem({ kind, at, text, result }: ObservedFault): HTMLElement {
+  const item = createElement('li', kind)
+  item.append(createElement('time', '', timeOfDayFormat.format(at)), ' ', createElement('span', 'what', text))
   if (result) {
-    const found = say('cluster.js.compared', compared(result))
-    item.append(' ', make('span', `result ${result.verdict}`, `${signs[result.verdict]} ${found}`))
+    const summary = t('cluster.js.compared', toComparisonCounts(result))
+    item.append(' ', createElement('span', `result ${result.verdict}`, `${VERDICT_SYMBOLS[result.verdict]} ${summary}`))
   }
   return item
 }

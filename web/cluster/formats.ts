@@ -1,9 +1,13 @@
-import { languageOfPage } from '../shared/texts.ts'
+import { getPageLocale } from '../shared/texts.ts'
 
-const locale = languageOfPage()
+const locale = getPageLocale()
 
 /** As the page's language writes them. */
-export const clock = new Intl.DateTimeFormat(locale, { hour: '2-digit', minute: '2-digit', second: '2-digit' })
-export const whole = new Intl.NumberFormat(locale, { maximumFractionDigits: 0 })
-export const tenths = new Intl.NumberFormat(locale, { minimumFractionDigits: 1, maximumFractionDigits: 1 })
-export const percent = new Intl.NumberFormat(locale, { style: 'percent', maximumFractionDigits: 0 })
+export const timeOfDayFormat = new Intl.DateTimeFormat(locale, {
+  hour: '2-digit',
+  minute: '2-digit',
+  second: '2-digit'
+})
+export const integerFormat = new Intl.NumberFormat(locale, { maximumFractionDigits: 0 })
+export const oneDecimalFormat = new Intl.NumberFormat(locale, { minimumFractionDigits: 1, maximumFractionDigits: 1 })
+export const percentFormat = new Intl.NumberFormat(locale, { style: 'percent', maximumFractionDigits: 0 })

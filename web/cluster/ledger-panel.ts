@@ -1,13 +1,13 @@
-import { get, make, setText } from '../shared/dom.ts'
-import { type MessageKey, say } from '../shared/texts.ts'
-import type { Fault } from './fault-list.ts'
-import { clock, whole } from './formats.ts'
-import { compared, signs } from './ledger.ts'
-import { type CheckedResult, createWriter, type LedgerView, type Writer } from './ledger-writer.ts'
+import { createElement, queryRequired, setText } from '../shared/dom.ts'
+import { type MessageKey, t } from '../shared/texts.ts'
+import type { ObservedFault } from './fault-list.ts'
+import { integerFormat, timeOfDayFormat } from './formats.ts'
+import { toComparisonCounts, VERDICT_SYMBOLS } from './ledger.ts'
+import { createLedgerWriter, type LedgerView, type LedgerWriter, type TimedComparison } from './ledger-writer.ts'
 
-const shownItems = 6
+const MAX_LISTED_ITEMS = 6
 
-const doingTexts: Partial<Record<LedgerView['doing'], MessageKey>> = {
+const PHASE_MESSAGE_KEYS: Partial<Record<LedgerView['doing'], MessageKey>> = {
   starting: 'cluster.js.starting',
   writing: 'cluster.js.writing',
   stopping: 'cluster.js.stopped',
@@ -18,24 +18,24 @@ const doingTexts: Partial<Record<LedgerView['doing'], MessageKey>> = {
 
 /** Shows what the writer does, and what came of comparing. Says `faults-compared` and `news` of it to the page. */
 class LedgerPanel extends HTMLElement {
-  private writer?: Writer
+  private writer?: LedgerWriter
   private lastVerdict?: string
 
   connectedCallback(): void {
-    const writer = createWriter({
+    const writer = createLedgerWriter({
       canSignUp: this.getAttribute('signup') === 'open',
-      changed: view => this.show(view),
-      compared: (result, faults) => this.tell(result, faults)
+      onChange: view => this.show(view),
+      onCompared: (result, faults) => this.onCompared(result, faults)
     })
     this.writer = writer
-    get(this, '#write').addEventListener('click', () => writer.toggle())
-    get(this, '#clean').addEventListener('click', () => writer.clean())
-    get(this, '#check').addEventListener('click', () => writer.compareSoon())
+    queryRequired(this, '#write').addEventListener('click', () => writer.toggle())
+    queryRequired(this, '#clean').addEventListener('click', () => writer.clean())
+    queryRequired(this, '#check').addEventListener('click', () => writer.compareSoon())
     void writer.run()
   }
 
   /** The fault gets its `result` from the next comparison. */
-  compareSoon(fault: Fault): void {
+  compareSoon(fault: ObservedFault): void {
     this.writer?.compareSoon(fault)
   }
 
@@ -45,71 +45,72 @@ class LedgerPanel extends HTMLElement {
     const { added, removed } = book.totals
     const parts = lastResult
       ? [
-          say('cluster.js.checkedAt', { time: clock.format(lastResult.at) }),
-          say('cluster.js.totals', { added: whole.format(added), removed: whole.format(removed) }),
-          ...(book.staleReads > 0 ? [say('cluster.js.stale', { count: whole.format(book.staleReads) })] : [])
+          t('cluster.js.checkedAt', { time: timeOfDayFormat.format(lastResult.at) }),
+          t('cluster.js.totals', { added: integerFormat.format(added), removed: integerFormat.format(removed) }),
+          ...(book.staleReads > 0 ? [t('cluster.js.stale', { count: integerFormat.format(book.staleReads) })] : [])
         ]
       : []
-    setText(get(this, '#totals'), parts.join(' '))
-    setText(get(this, '#doing'), describe(view))
+    setText(queryRequired(this, '#totals'), parts.join(' '))
+    setText(queryRequired(this, '#doing'), describePhase(view))
     const isWriting = doing === 'writing' || doing === 'starting'
-    setText(get(this, '#write'), say(isWriting ? 'cluster.js.stop' : 'cluster.js.start'))
-    get(this, '#closed').hidden = problem?.kind !== 'closed'
-    get(this, '#own-list').hidden = problem?.kind !== 'ownList'
+    setText(queryRequired(this, '#write'), t(isWriting ? 'cluster.js.stop' : 'cluster.js.start'))
+    queryRequired(this, '#closed').hidden = problem?.kind !== 'closed'
+    queryRequired(this, '#own-list').hidden = problem?.kind !== 'ownList'
     const panel = document.querySelector('session-panel')
     if (view.session !== undefined) panel?.show(view.session, view.servedBy)
     panel?.showLogins(view.repeatedLogins)
   }
 
-  private showVerdict({ lastResult, isListSilent, book }: LedgerView): void {
-    const verdict = get(this, '.verdict')
-    const state = isListSilent ? 'unread' : (lastResult?.verdict ?? 'nothing')
+  private showVerdict({ lastResult, isListUnavailable, book }: LedgerView): void {
+    const verdict = queryRequired(this, '.verdict')
+    const state = isListUnavailable ? 'unread' : (lastResult?.verdict ?? 'nothing')
     verdict.dataset.verdict = state
-    setText(get(verdict, '.sign'), signs[state])
-    setText(get(verdict, '.said'), say(`cluster.js.${state}`))
+    setText(queryRequired(verdict, '.sign'), VERDICT_SYMBOLS[state])
+    setText(queryRequired(verdict, '.said'), t(`cluster.js.${state}`))
     const { lost = [], duplicated = [], resurrected = [], acknowledged = 0, present = 0 } = lastResult ?? {}
     const evidence = [
-      ...listed('cluster.js.lost', lost),
-      ...listed('cluster.js.twice', duplicated),
-      ...listed('cluster.js.cameBack', resurrected)
+      ...formatItemList('cluster.js.lost', lost),
+      ...formatItemList('cluster.js.twice', duplicated),
+      ...formatItemList('cluster.js.cameBack', resurrected)
     ]
-    const list = get(verdict, '.evidence')
-    if (list.textContent !== evidence.join('')) list.replaceChildren(...evidence.map(text => make('li', '', text)))
-    const wrong = { lost: lost.length, duplicated: duplicated.length, resurrected: resurrected.length }
+    const list = queryRequired(verdict, '.evidence')
+    if (list.textContent !== evidence.join(''))
+      list.replaceChildren(...evidence.map(text => createElement('li', '', text)))
+    const anomalies = { lost: lost.length, duplicated: duplicated.length, resurrected: resurrected.length }
     // In doubt: sent, not answered, and to be sent again.
-    const figures = { acknowledged, present, ...wrong, inDoubt: isInDoubt(book) ? 1 : 0 }
+    const figures = { acknowledged, present, ...anomalies, inDoubt: isInDoubt(book) ? 1 : 0 }
     for (const [name, value] of Object.entries(figures)) {
-      const figure = get(this, `[data-figure="${name}"]`)
-      setText(figure, whole.format(value))
-      figure.parentElement?.classList.toggle('bad', value > 0 && name in wrong)
+      const figure = queryRequired(this, `[data-figure="${name}"]`)
+      setText(figure, integerFormat.format(value))
+      figure.parentElement?.classList.toggle('bad', value > 0 && name in anomalies)
     }
   }
 
-  private tell(result: CheckedResult, faults: Fault[]): void {
+  private onCompared(result: TimedComparison, faults: ObservedFault[]): void {
     for (const fault of faults) fault.result = result
     if (faults.length > 0) this.dispatchEvent(new CustomEvent('faults-compared', { bubbles: true }))
-    const isNews = faults.length > 0 || (this.lastVerdict !== undefined && result.verdict !== this.lastVerdict)
+    const shouldAnnounce = faults.length > 0 || (this.lastVerdict !== undefined && result.verdict !== this.lastVerdict)
     this.lastVerdict = result.verdict
-    if (!isNews || result.verdict === 'nothing') return
-    const detail = `${say(`cluster.js.${result.verdict}`)}: ${say('cluster.js.compared', compared(result))}`
+    if (!shouldAnnounce || result.verdict === 'nothing') return
+    const detail = `${t(`cluster.js.${result.verdict}`)}: ${t('cluster.js.compared', toComparisonCounts(result))}`
     this.dispatchEvent(new CustomEvent('news', { bubbles: true, detail }))
   }
 }
 
 const isInDoubt = ({ pending }: LedgerView['book']): boolean => (pending?.tries ?? 0) > 1
 
-function listed(key: MessageKey, items: string[]): string[] {
+function formatItemList(key: MessageKey, items: string[]): string[] {
   if (items.length === 0) return []
-  const more = items.length > shownItems ? ' …' : ''
-  return [say(key, { items: items.slice(0, shownItems).join(', ') + more })]
+  const more = items.length > MAX_LISTED_ITEMS ? ' …' : ''
+  return [t(key, { items: items.slice(0, MAX_LISTED_ITEMS).join(', ') + more })]
 }
 
-function describe({ doing, problem, book, isUnanswered }: LedgerView): string {
-  if (problem?.kind === 'refused') return say('cluster.js.refused', { message: problem.message })
-  if (isInDoubt(book)) return say('cluster.js.retrying', { item: book.pending?.item })
-  if (isUnanswered && doing !== 'nothing') return say('cluster.js.unanswered')
-  const key = doingTexts[doing] ?? (book.next > 1 ? 'cluster.js.stopped' : undefined)
-  return key ? say(key) : ''
+function describePhase({ doing, problem, book, hasNoResponse }: LedgerView): string {
+  if (problem?.kind === 'refused') return t('cluster.js.refused', { message: problem.message })
+  if (isInDoubt(book)) return t('cluster.js.retrying', { item: book.pending?.item })
+  if (hasNoResponse && doing !== 'nothing') return t('cluster.js.unanswered')
+  const key = PHASE_MESSAGE_KEYS[doing] ?? (book.next > 1 ? 'cluster.js.stopped' : undefined)
+  return key ? t(key) : ''
 }
 
 declare global {

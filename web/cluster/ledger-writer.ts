@@ -2,179 +2,188 @@
 // One request at a time, as one person would.
 
 import { sleep } from '../shared/request.ts'
-import { say } from '../shared/texts.ts'
-import type { Fault } from './fault-list.ts'
+import { t } from '../shared/texts.ts'
+import type { ObservedFault } from './fault-list.ts'
 import {
-  acknowledge,
-  type Book,
-  checkBook,
-  isRemovalNext,
-  newBook,
-  type Result,
-  type Row,
-  removableRows,
-  rowsOfBook,
-  type Write
+  acknowledgePendingWrite,
+  createLedger,
+  findLedgerItems,
+  findRemovableItems,
+  type Ledger,
+  type LedgerComparison,
+  type LedgerWrite,
+  type ListedItem,
+  reconcileLedger,
+  shouldRemoveNext
 } from './ledger.ts'
-import type { Session } from './session-panel.ts'
-import { type JsonAnswer, readForm, readState, sendForm } from './site-forms.ts'
+import type { SessionSummary } from './session-panel.ts'
+import { fetchFormFields, fetchJsonState, type JsonSiteResponse, postFormFields } from './site-forms.ts'
 
-const writeEveryMs = 500
-const cleanEveryMs = 100
-const checkEveryMs = 5_000
-const askSessionEveryMs = 2_000
+const WRITE_INTERVAL_MS = 500
+const CLEAN_INTERVAL_MS = 100
+const CHECK_INTERVAL_MS = 5_000
+const SESSION_POLL_INTERVAL_MS = 2_000
 
 /** The reserved domain of the accounts that this page makes. */
-const domain = '@cluster.invalid'
-const isDemonstration = (session: Session): boolean => session.email.endsWith(domain)
+const DEMO_DOMAIN = '@cluster.invalid'
+const isDemoSession = (session: SessionSummary): boolean => session.email.endsWith(DEMO_DOMAIN)
 
-const storageKey = 'carrinho-ledger'
-const random = (bytes: number): string =>
+const STORAGE_KEY = 'carrinho-ledger'
+const randomHex = (bytes: number): string =>
   Array.from(crypto.getRandomValues(new Uint8Array(bytes)), byte => byte.toString(16).padStart(2, '0')).join('')
 
-type Doing = 'nothing' | 'starting' | 'writing' | 'stopping' | 'cleaning' | 'cleaned' | 'signedOut'
+type WriterPhase = 'nothing' | 'starting' | 'writing' | 'stopping' | 'cleaning' | 'cleaned' | 'signedOut'
 
-interface Account {
+interface Credentials {
   email: string
   password: string
 }
 
 /** What outlives a reload. */
-interface State {
-  doing: Doing
-  book: Book
+interface PersistedState {
+  doing: WriterPhase
+  book: Ledger
   /** Whose list the book is about. */
   email: string | null
   /** How to sign in there again, where this page made it. */
-  account: Account | null
+  account: Credentials | null
   repeatedLogins: number
 }
 
 /** Why it does not write. */
 type Problem = { kind: 'ownList' } | { kind: 'closed' } | { kind: 'refused'; message: string }
 
-export interface LedgerView extends State {
+export interface LedgerView extends PersistedState {
   problem: Problem | undefined
   /** Null where nobody is signed in, undefined where that is not known. */
-  session: Session | null | undefined
+  session: SessionSummary | null | undefined
   servedBy: string | undefined
-  isListSilent: boolean
-  isUnanswered: boolean
-  lastResult: CheckedResult | undefined
+  isListUnavailable: boolean
+  hasNoResponse: boolean
+  lastResult: TimedComparison | undefined
 }
 
-export type CheckedResult = Result & { at: number }
+export type TimedComparison = LedgerComparison & { at: number }
 
-export interface Writer {
+export interface LedgerWriter {
   run(): Promise<void>
   toggle(): void
   clean(): void
   /** Looks at the list at once; `fault` is told in `compared` what came of it. */
-  compareSoon(fault?: Fault): void
+  compareSoon(fault?: ObservedFault): void
 }
 
-function load(): State | undefined {
+function loadState(): PersistedState | undefined {
   try {
-    return JSON.parse(sessionStorage.getItem(storageKey) ?? '') as State
+    return JSON.parse(sessionStorage.getItem(STORAGE_KEY) ?? '') as PersistedState
   } catch {
     return undefined
   }
 }
 
-function save(state: State): void {
+function saveState(state: PersistedState): void {
   try {
-    sessionStorage.setItem(storageKey, JSON.stringify(state))
+    sessionStorage.setItem(STORAGE_KEY, JSON.stringify(state))
   } catch {
     // Without storage, only a reload forgets it.
   }
 }
 
-interface Options {
+interface LedgerWriterOptions {
   canSignUp: boolean
   /** What there is to show. */
-  changed(view: LedgerView): void
+  onChange(view: LedgerView): void
   /** Each comparison, with the faults since the last. */
-  compared(result: CheckedResult, faults: Fault[]): void
+  onCompared(result: TimedComparison, faults: ObservedFault[]): void
 }
 
-export function createWriter({ canSignUp, changed, compared }: Options): Writer {
-  const freshBook = () => newBook(`${say('cluster.js.item')} ${random(2)}`)
-  const state: State = load() ?? { doing: 'nothing', book: freshBook(), email: null, account: null, repeatedLogins: 0 }
+export function createLedgerWriter({ canSignUp, onChange, onCompared }: LedgerWriterOptions): LedgerWriter {
+  const createEmptyLedger = () => createLedger(`${t('cluster.js.item')} ${randomHex(2)}`)
+  const state: PersistedState = loadState() ?? {
+    doing: 'nothing',
+    book: createEmptyLedger(),
+    email: null,
+    account: null,
+    repeatedLogins: 0
+  }
   let problem: Problem | undefined
-  let session: Session | null | undefined
+  let session: SessionSummary | null | undefined
   let servedBy: string | undefined
   let wasSignedIn = false
-  let isListSilent = false
-  let isUnanswered = false
-  let lastResult: CheckedResult | undefined
+  let isListUnavailable = false
+  let hasNoResponse = false
+  let lastResult: TimedComparison | undefined
   let checkAt = state.book.added.length > 0 ? 0 : Number.POSITIVE_INFINITY
-  let askSessionAt = 0
+  let sessionPollAt = 0
   /** What it was asked to do once it is signed in. */
-  let wish: Doing = 'writing'
-  const faults: Fault[] = []
+  let phaseAfterLogin: WriterPhase = 'writing'
+  const faults: ObservedFault[] = []
 
-  const isOurs = () => session?.email !== undefined && session.email === state.email
+  const isLedgerAccount = () => session?.email !== undefined && session.email === state.email
   /** Removals of the list that is being emptied, as the last look found it. */
-  let toClean: Write[] = []
+  let cleanupQueue: LedgerWrite[] = []
 
-  const isAtWork = () => ['writing', 'cleaning', 'stopping'].includes(state.doing)
+  const isActive = () => ['writing', 'cleaning', 'stopping'].includes(state.doing)
 
-  const tell = () => {
-    save(state)
-    changed({ ...state, problem, session, servedBy, isListSilent, isUnanswered, lastResult })
+  const publishState = () => {
+    saveState(state)
+    onChange({ ...state, problem, session, servedBy, isListUnavailable, hasNoResponse, lastResult })
   }
 
-  const become = (doing: Doing): void => {
-    state.doing = doing
-    if (doing !== 'cleaning') toClean = []
-    tell()
+  const setPhase = (phase: WriterPhase): void => {
+    state.doing = phase
+    if (phase !== 'cleaning') cleanupQueue = []
+    publishState()
   }
 
   /** Counts a repeated login only if the lost session was the demonstration account's. */
-  const noteSignedOut = () => {
-    if (wasSignedIn && isOurs()) state.repeatedLogins += 1
+  const handleSignedOut = () => {
+    if (wasSignedIn && isLedgerAccount()) state.repeatedLogins += 1
     wasSignedIn = false
     session = null
-    if (isAtWork()) become('signedOut')
+    if (isActive()) setPhase('signedOut')
   }
 
   /** True if it is known who is signed in. */
-  async function askSession(): Promise<boolean> {
-    askSessionAt = Date.now() + askSessionEveryMs
-    const answer = await readState('/cluster')
-    if (!answer?.ok) return false
-    const told = answer.json as { server?: string; session?: Session | null }
-    servedBy = told.server
-    if (told.session) {
-      session = told.session
+  async function fetchSession(): Promise<boolean> {
+    sessionPollAt = Date.now() + SESSION_POLL_INTERVAL_MS
+    const response = await fetchJsonState('/cluster')
+    if (!response?.ok) return false
+    const status = response.json as { server?: string; session?: SessionSummary | null }
+    servedBy = status.server
+    if (status.session) {
+      session = status.session
       wasSignedIn = true
-    } else noteSignedOut()
+    } else handleSignedOut()
     // Somebody else signed in on this browser: their list is not to be written on.
-    if (session && isAtWork() && !isOurs()) become('signedOut')
+    if (session && isActive() && !isLedgerAccount()) setPhase('signedOut')
     return true
   }
 
   /** The rows, compared with the book; undefined when there was no list to compare with. */
-  async function check(): Promise<Row[] | undefined> {
-    const answer = await readState('/carrinho/')
-    if (answer?.isSignedOut) noteSignedOut()
-    const rows = answer?.ok ? (answer.json.items as Row[] | undefined) : undefined
-    isListSilent = !rows
-    checkAt = Date.now() + (rows ? checkEveryMs : writeEveryMs)
+  async function checkList(): Promise<ListedItem[] | undefined> {
+    const response = await fetchJsonState('/carrinho/')
+    if (response?.isSignedOut) handleSignedOut()
+    const rows = response?.ok ? (response.json.items as ListedItem[] | undefined) : undefined
+    isListUnavailable = !rows
+    checkAt = Date.now() + (rows ? CHECK_INTERVAL_MS : WRITE_INTERVAL_MS)
     if (!rows) return undefined
-    lastResult = { ...checkBook(state.book, rows), at: Date.now() }
-    compared(lastResult, faults.splice(0))
+    lastResult = { ...reconcileLedger(state.book, rows), at: Date.now() }
+    onCompared(lastResult, faults.splice(0))
     return rows
   }
 
   // Signing in
 
-  async function sendAccount(path: string, account: Record<string, string>): Promise<JsonAnswer | undefined> {
-    const { fields } = await readForm(path)
+  async function submitCredentials(
+    path: string,
+    account: Record<string, string>
+  ): Promise<JsonSiteResponse | undefined> {
+    const { fields } = await fetchFormFields(path)
     // After it the browser is sent on to this page, which as JSON tells who is signed in.
-    const answer = fields ? await sendForm(path, { ...fields, ...account, next: '/cluster' }) : undefined
-    if (answer) await askSession()
-    return answer
+    const response = fields ? await postFormFields(path, { ...fields, ...account, next: '/cluster' }) : undefined
+    if (response) await fetchSession()
+    return response
   }
 
   async function signUp(): Promise<void> {
@@ -182,32 +191,32 @@ export function createWriter({ canSignUp, changed, compared }: Options): Writer 
       problem = { kind: 'closed' }
       return
     }
-    const account = { email: `demo-${random(6)}${domain}`, password: random(16) }
-    const answer = await sendAccount('/signup', { ...account, name: say('cluster.js.demonstration') })
+    const account = { email: `demo-${randomHex(6)}${DEMO_DOMAIN}`, password: randomHex(16) }
+    const response = await submitCredentials('/signup', { ...account, name: t('cluster.js.demonstration') })
     if (session?.email === account.email) state.account = account
-    else if (answer && !answer.ok) problem = refusal(answer)
+    else if (response && !response.ok) problem = toProblem(response)
   }
 
   async function start(): Promise<void> {
     problem = undefined
-    if (!(await askSession())) return
-    if (session && !isDemonstration(session)) problem = { kind: 'ownList' }
+    if (!(await fetchSession())) return
+    if (session && !isDemoSession(session)) problem = { kind: 'ownList' }
     else if (!session && state.account) {
       // No answer: it is tried again. No such account any more: another is made.
-      const answer = await sendAccount('/login', { ...state.account })
-      if (answer && !session) state.account = null
+      const response = await submitCredentials('/login', { ...state.account })
+      if (response && !session) state.account = null
     } else if (!session) await signUp()
     // Stopped meanwhile.
     if (state.doing !== 'starting') return
-    if (problem) return become('nothing')
+    if (problem) return setPhase('nothing')
     if (!session) return
-    if (!isOurs()) {
+    if (!isLedgerAccount()) {
       state.email = session.email
-      state.book = freshBook()
+      state.book = createEmptyLedger()
       lastResult = undefined
     }
-    checkAt = Date.now() + checkEveryMs
-    become(wish)
+    checkAt = Date.now() + CHECK_INTERVAL_MS
+    setPhase(phaseAfterLogin)
   }
 
   // Writing
@@ -215,112 +224,112 @@ export function createWriter({ canSignUp, changed, compared }: Options): Writer 
   /** True unless there is nothing to remove. */
   async function beginRemoval(): Promise<boolean> {
     const { book, doing } = state
-    if (doing === 'cleaning' && toClean.length > 0) {
-      book.pending = toClean.shift() ?? null
+    if (doing === 'cleaning' && cleanupQueue.length > 0) {
+      book.pending = cleanupQueue.shift() ?? null
       return true
     }
-    const rows = await check()
-    const [row, ...others] = rows ? (doing === 'cleaning' ? rowsOfBook : removableRows)(book, rows) : []
+    const rows = await checkList()
+    const [row, ...others] = rows ? (doing === 'cleaning' ? findLedgerItems : findRemovableItems)(book, rows) : []
     if (!row) {
-      if (rows && doing === 'cleaning') become('cleaned')
+      if (rows && doing === 'cleaning') setPhase('cleaned')
       return rows === undefined
     }
-    const { fields } = await readForm('/carrinho/', '/carrinho/marcar')
+    const { fields } = await fetchFormFields('/carrinho/', '/carrinho/marcar')
     if (!fields) return true
-    const removalOf = ({ id, tipo }: Row): Write => ({
+    const toRemoval = ({ id, tipo }: ListedItem): LedgerWrite => ({
       kind: 'remove',
       item: tipo,
       tries: 0,
       fields: { ...fields, id: String(id) }
     })
-    book.pending = removalOf(row)
+    book.pending = toRemoval(row)
     // One look at the list is enough to empty it; what it missed the next one finds.
-    if (state.doing === 'cleaning') toClean = others.map(removalOf)
+    if (state.doing === 'cleaning') cleanupQueue = others.map(toRemoval)
     return true
   }
 
   async function beginAdding(): Promise<void> {
     const { book } = state
-    const { fields, isSignedOut } = await readForm('/carrinho/')
-    isUnanswered = !fields && !isSignedOut
-    if (isSignedOut) noteSignedOut()
+    const { fields, isSignedOut } = await fetchFormFields('/carrinho/')
+    hasNoResponse = !fields && !isSignedOut
+    if (isSignedOut) handleSignedOut()
     if (!fields) return
     const item = `${book.mark} ${book.next}`
     book.next += 1
-    const typed = { product_type: item, quantity: '1', local: say('cluster.js.demonstration') }
-    book.pending = { kind: 'add', item, tries: 0, fields: { ...fields, ...typed } }
+    const values = { product_type: item, quantity: '1', local: t('cluster.js.demonstration') }
+    book.pending = { kind: 'add', item, tries: 0, fields: { ...fields, ...values } }
   }
 
   /** One try of the write that was begun; without an answer the next is the same, under the same key. */
-  async function send(book: Book, pending: Write): Promise<void> {
+  async function send(book: Ledger, pending: LedgerWrite): Promise<void> {
     const { kind, fields } = pending
     pending.tries += 1
-    tell()
-    const answer = await sendForm(kind === 'add' ? '/carrinho/' : '/apagar_artigo', fields)
+    publishState()
+    const response = await postFormFields(kind === 'add' ? '/carrinho/' : '/apagar_artigo', fields)
     // A 429 does not say whether an earlier try succeeded, so the write is retried.
-    isUnanswered = !answer || answer.status === 429
-    if (!answer || isUnanswered) return
-    if (answer.isSignedOut) return noteSignedOut()
-    if (answer.ok) return acknowledge(book)
-    if (typeof answer.json.csrfToken === 'string') {
+    hasNoResponse = !response || response.status === 429
+    if (!response || hasNoResponse) return
+    if (response.isSignedOut) return handleSignedOut()
+    if (response.ok) return acknowledgePendingWrite(book)
+    if (typeof response.json.csrfToken === 'string') {
       // Perhaps because somebody else signed in: that is asked first.
-      fields.csrf_token = answer.json.csrfToken
-      askSessionAt = 0
+      fields.csrf_token = response.json.csrfToken
+      sessionPollAt = 0
       return
     }
     book.pending = null
-    problem = refusal(answer)
-    become('nothing')
+    problem = toProblem(response)
+    setPhase('nothing')
   }
 
   async function write(): Promise<void> {
     const { book } = state
     if (!book.pending && state.doing !== 'stopping') {
-      const mustRemove = state.doing === 'cleaning' || isRemovalNext(book)
-      const isBegun = mustRemove && (await beginRemoval())
-      if (!isBegun && state.doing === 'writing') await beginAdding()
+      const mustRemove = state.doing === 'cleaning' || shouldRemoveNext(book)
+      const hasBegunRemoval = mustRemove && (await beginRemoval())
+      if (!hasBegunRemoval && state.doing === 'writing') await beginAdding()
     }
-    if (book.pending && isAtWork()) await send(book, book.pending)
-    if (state.doing === 'stopping' && !book.pending) become('nothing')
+    if (book.pending && isActive()) await send(book, book.pending)
+    if (state.doing === 'stopping' && !book.pending) setPhase('nothing')
   }
 
-  async function beat(): Promise<void> {
-    if (Date.now() >= askSessionAt) await askSession()
+  async function tick(): Promise<void> {
+    if (Date.now() >= sessionPollAt) await fetchSession()
     if (state.doing === 'starting') await start()
-    if (Date.now() >= checkAt && isOurs()) await check()
-    if (isAtWork() && isOurs()) await write()
-    tell()
+    if (Date.now() >= checkAt && isLedgerAccount()) await checkList()
+    if (isActive() && isLedgerAccount()) await write()
+    publishState()
   }
 
   async function run(): Promise<void> {
     for (;;) {
-      const beganAt = performance.now()
+      const startedAt = performance.now()
       // No writes that nobody sees.
-      if (!document.hidden) await beat()
-      const everyMs = state.doing === 'cleaning' ? cleanEveryMs : writeEveryMs
-      await sleep(Math.max(20, everyMs - (performance.now() - beganAt)))
+      if (!document.hidden) await tick()
+      const intervalMs = state.doing === 'cleaning' ? CLEAN_INTERVAL_MS : WRITE_INTERVAL_MS
+      await sleep(Math.max(20, intervalMs - (performance.now() - startedAt)))
     }
   }
 
   return {
     run,
     toggle() {
-      if (state.doing === 'starting') return become('nothing')
+      if (state.doing === 'starting') return setPhase('nothing')
       // What was begun is sent until it is known how it ended.
-      if (state.doing === 'writing') return become('stopping')
+      if (state.doing === 'writing') return setPhase('stopping')
       if (state.doing === 'cleaned') {
-        state.book = freshBook()
+        state.book = createEmptyLedger()
         lastResult = undefined
       }
-      wish = 'writing'
-      become('starting')
+      phaseAfterLogin = 'writing'
+      setPhase('starting')
     },
     clean() {
-      if (isOurs()) return become('cleaning')
+      if (isLedgerAccount()) return setPhase('cleaning')
       // Signed out, or still signing in: that comes first. Where it never wrote there is nothing to clean.
       if (state.email === null) return
-      wish = 'cleaning'
-      become('starting')
+      phaseAfterLogin = 'cleaning'
+      setPhase('starting')
     },
     compareSoon(fault) {
       if (fault) faults.push(fault)
@@ -330,4 +339,4 @@ export function createWriter({ canSignUp, changed, compared }: Options): Writer 
   }
 }
 
-const refusal = ({ json }: JsonAnswer): Problem => ({ kind: 'refused', message: String(json.message ?? '') })
+const toProblem = ({ json }: JsonSiteResponse): Problem => ({ kind: 'refused', message: String(json.message ?? '') })

@@ -1,13 +1,13 @@
 // Compares acknowledged writes with the list. It uses no DOM or network, so that tests can import it.
 
 /** As `GET /carrinho/` tells programs. */
-export interface Row {
+export interface ListedItem {
   id: number
   tipo: string
 }
 
 /** A write, with what is sent: the same each time. */
-export interface Write {
+export interface LedgerWrite {
   kind: 'add' | 'remove'
   item: string
   tries: number
@@ -15,13 +15,13 @@ export interface Write {
 }
 
 /** Plain data, so that it outlives a reload. Items are named `{mark} 1`, `{mark} 2`, … */
-export interface Book {
+export interface Ledger {
   mark: string
   next: number
   added: string[]
   removed: string[]
   /** The write that was begun and is not acknowledged; sent again, the same, until it is. */
-  pending: Write | null
+  pending: LedgerWrite | null
   totals: { added: number; removed: number }
   /** Missed by the last comparison. */
   missing: string[]
@@ -29,7 +29,7 @@ export interface Book {
   staleReads: number
 }
 
-export interface Result {
+export interface LedgerComparison {
   acknowledged: number
   present: number
   lost: string[]
@@ -40,10 +40,10 @@ export interface Result {
 }
 
 /** Beside the words, so that no verdict is a colour alone. */
-export const signs = { good: '✓', bad: '✕', nothing: '–', unread: '…' } as const
+export const VERDICT_SYMBOLS = { good: '✓', bad: '✕', nothing: '–', unread: '…' } as const
 
 /** In figures, as the text of a comparison has them. */
-export const compared = ({ acknowledged, present, lost, duplicated }: Result) => ({
+export const toComparisonCounts = ({ acknowledged, present, lost, duplicated }: LedgerComparison) => ({
   acknowledged,
   present,
   lost: lost.length,
@@ -55,12 +55,12 @@ export const compared = ({ acknowledged, present, lost, duplicated }: Result) =>
  * yet answered, may be there or not, but not twice. `acknowledged` are those that have to be there: added, not removed
  * and not in doubt. A comparison in which nothing had to be there proves nothing, unless something is wrong.
  */
-export function compare(
+export function compareWritesWithList(
   acknowledgedAdds: string[],
   acknowledgedRemoves: string[],
   inDoubt: string[],
-  listRows: Row[]
-): Result {
+  listRows: ListedItem[]
+): LedgerComparison {
   const counts = new Map<string, number>()
   for (const { tipo } of listRows) counts.set(tipo, (counts.get(tipo) ?? 0) + 1)
   const added = new Set(acknowledgedAdds)
@@ -85,9 +85,9 @@ export function compare(
 }
 
 /** The list is kept about this long. */
-const enough = 24
+const TARGET_LIST_LENGTH = 24
 
-export const newBook = (mark: string): Book => ({
+export const createLedger = (mark: string): Ledger => ({
   mark,
   next: 1,
   added: [],
@@ -99,45 +99,46 @@ export const newBook = (mark: string): Book => ({
 })
 
 /** Other rows are other people's, say, the presenter's own. */
-const isOurs = (book: Book, { tipo }: Row): boolean => tipo.startsWith(`${book.mark} `)
+const isLedgerItem = (ledger: Ledger, { tipo }: ListedItem): boolean => tipo.startsWith(`${ledger.mark} `)
 
 /** Compares, and forgets what is settled, so that the book stays small. */
-export function checkBook(book: Book, listRows: Row[]): Result {
-  const rows = listRows.filter(row => isOurs(book, row))
-  const { pending } = book
-  const result = compare(book.added, book.removed, pending?.tries ? [pending.item] : [], rows)
+export function reconcileLedger(ledger: Ledger, listRows: ListedItem[]): LedgerComparison {
+  const rows = listRows.filter(row => isLedgerItem(ledger, row))
+  const { pending } = ledger
+  const result = compareWritesWithList(ledger.added, ledger.removed, pending?.tries ? [pending.item] : [], rows)
 
-  const there = new Set(rows.map(row => row.tipo))
-  book.staleReads += book.missing.filter(name => there.has(name)).length
-  book.missing = result.lost
+  const presentNames = new Set(rows.map(row => row.tipo))
+  ledger.staleReads += ledger.missing.filter(name => presentNames.has(name)).length
+  ledger.missing = result.lost
   // A forgotten item that comes back still counts as resurrected, as it is not in `added`.
-  const settled = new Set(book.removed.filter(name => !there.has(name)))
-  book.added = book.added.filter(name => !settled.has(name))
-  book.removed = book.removed.filter(name => !settled.has(name))
+  const settled = new Set(ledger.removed.filter(name => !presentNames.has(name)))
+  ledger.added = ledger.added.filter(name => !settled.has(name))
+  ledger.removed = ledger.removed.filter(name => !settled.has(name))
   return result
 }
 
 /** The write that was pending was carried out. */
-export function acknowledge(book: Book): void {
-  if (!book.pending) return
-  const { kind, item } = book.pending
+export function acknowledgePendingWrite(ledger: Ledger): void {
+  if (!ledger.pending) return
+  const { kind, item } = ledger.pending
   const list = kind === 'add' ? 'added' : 'removed'
-  book[list].push(item)
-  book.totals[list] += 1
-  book.pending = null
+  ledger[list].push(item)
+  ledger.totals[list] += 1
+  ledger.pending = null
 }
 
 /** Every third write removes an item, and every second once there are enough. */
-export function isRemovalNext({ added, removed, totals }: Book): boolean {
+export function shouldRemoveNext({ added, removed, totals }: Ledger): boolean {
   const written = totals.added + totals.removed
-  return added.length - removed.length > 0 && written % (added.length < enough ? 3 : 2) === 0
+  return added.length - removed.length > 0 && written % (added.length < TARGET_LIST_LENGTH ? 3 : 2) === 0
 }
 
 /** The rows to remove next, the oldest first. Unexpected rows stay, as evidence. */
-export const removableRows = (book: Book, listRows: Row[]): Row[] =>
+export const findRemovableItems = (ledger: Ledger, listRows: ListedItem[]): ListedItem[] =>
   listRows
-    .filter(({ tipo }) => book.added.includes(tipo) && !book.removed.includes(tipo))
-    .sort((one, other) => one.id - other.id)
+    .filter(({ tipo }) => ledger.added.includes(tipo) && !ledger.removed.includes(tipo))
+    .sort((a, b) => a.id - b.id)
 
 /** What is left to clean up, whatever it is. */
-export const rowsOfBook = (book: Book, listRows: Row[]): Row[] => listRows.filter(row => isOurs(book, row))
+export const findLedgerItems = (ledger: Ledger, listRows: ListedItem[]): ListedItem[] =>
+  listRows.filter(row => isLedgerItem(ledger, row))

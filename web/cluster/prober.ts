@@ -1,18 +1,18 @@
 // Asks `/whoami` four times a second without waiting for earlier answers.
 
-import { readJson, requestSite } from '../shared/request.ts'
+import { fetchFromApp, readAppJson } from '../shared/request.ts'
 
-const everyMs = 250
+const PROBE_INTERVAL_MS = 250
 /**
  * At most five are on their way at once: a browser opens six connections to a host, and a question that waited for one
  * would measure the browser. It is longer than the second after which a web server says that its database is silent.
  */
-const timeoutMs = 1_250
+const PROBE_TIMEOUT_MS = 1_250
 /** A timer as late as this means that the browser slept or was busy: what it measured then is not the cluster's. */
-const asleepMs = 750
+const MAX_TICK_GAP_MS = 750
 
 /** Who answered, and by which way. */
-export interface Identity {
+export interface ResponderIdentity {
   server: string
   node: string | undefined
   balancer: string | undefined
@@ -20,76 +20,76 @@ export interface Identity {
   address: string | undefined
 }
 
-export interface Question {
+export interface ClusterProbe {
   /** Of `performance.now()`; `at` is the time of day. */
   sentAt: number
   at: number
   isSettled: boolean
   arrivedAt: number | undefined
-  answer: Identity | undefined
+  identity: ResponderIdentity | undefined
 }
 
-async function askIdentity(): Promise<Identity | undefined> {
-  const answer = await requestSite('/whoami', {
+async function fetchIdentity(): Promise<ResponderIdentity | undefined> {
+  const response = await fetchFromApp('/whoami', {
     cache: 'no-store',
     // Without cookies, browsers use connections of their own for it, so that the ledger's requests are in nobody's way.
     credentials: 'omit',
     headers: { accept: 'application/json' },
-    timeoutMs
+    timeoutMs: PROBE_TIMEOUT_MS
   })
-  if (!answer?.ok) return undefined
-  const { server, database } = readJson(answer) as { server?: string; database?: { node?: string | null } }
+  if (!response?.ok) return undefined
+  const { server, database } = readAppJson(response) as { server?: string; database?: { node?: string | null } }
   if (!server) return undefined
   return {
     server,
     node: database?.node ?? undefined,
-    balancer: answer.headers.get('x-balancer') ?? undefined,
-    address: answer.headers.get('x-virtual-address') ?? undefined
+    balancer: response.headers.get('x-balancer') ?? undefined,
+    address: response.headers.get('x-virtual-address') ?? undefined
   }
 }
 
-interface Listener {
-  sent(question: Question): void
-  settled(question: Question): void
+interface ProbeListener {
+  onSent(probe: ClusterProbe): void
+  onSettled(probe: ClusterProbe): void
   /** What is under way is dropped, and the time until the next question is nobody's gap. */
-  interrupted(): void
+  onInterrupted(): void
 }
 
-export function startAsking({ sent, settled, interrupted }: Listener): { pause(isPaused: boolean): void } {
+export function startProbing({ onSent, onSettled, onInterrupted }: ProbeListener): { pause(isPaused: boolean): void } {
   let isPaused = false
   let lastTickAt = performance.now()
-  let run = 0
+  let generation = 0
 
   const interrupt = () => {
-    run += 1
-    interrupted()
+    generation += 1
+    onInterrupted()
   }
 
   const send = async () => {
-    const mine = run
-    const question: Question = {
+    const ownGeneration = generation
+    const probe: ClusterProbe = {
       sentAt: performance.now(),
       at: Date.now(),
       isSettled: false,
       arrivedAt: undefined,
-      answer: undefined
+      identity: undefined
     }
-    sent(question)
-    question.answer = await askIdentity()
-    if (question.answer) question.arrivedAt = performance.now()
-    if (mine !== run) return
-    question.isSettled = true
-    settled(question)
+    onSent(probe)
+    probe.identity = await fetchIdentity()
+    if (probe.identity) probe.arrivedAt = performance.now()
+    if (ownGeneration !== generation) return
+    probe.isSettled = true
+    onSettled(probe)
   }
 
   setInterval(() => {
     const now = performance.now()
-    const lateMs = now - lastTickAt
+    const elapsedMs = now - lastTickAt
     lastTickAt = now
     if (isPaused || document.hidden) return
-    if (lateMs > asleepMs) interrupt()
+    if (elapsedMs > MAX_TICK_GAP_MS) interrupt()
     void send()
-  }, everyMs)
+  }, PROBE_INTERVAL_MS)
   document.addEventListener('visibilitychange', interrupt)
 
   return {

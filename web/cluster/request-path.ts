@@ -1,24 +1,28 @@
-import { get, setText } from '../shared/dom.ts'
-import { say } from '../shared/texts.ts'
-import { chip } from './badge.ts'
-import type { Mark } from './marks.ts'
-import type { Identity } from './prober.ts'
+import { queryRequired, setText } from '../shared/dom.ts'
+import { t } from '../shared/texts.ts'
+import { createBadge } from './badge.ts'
+import type { ServerMark } from './marks.ts'
+import type { ResponderIdentity } from './prober.ts'
 
 /** The way of the latest answer: address, balancer, web server, database node. */
 class RequestPath extends HTMLElement {
-  show({ address, balancer, server, node }: Identity, serverMark: Mark, nodeMark: Mark | undefined): void {
-    const step = this.step('address', address)
-    if (address) setText(get(step, '.more'), balancer ? say('cluster.js.heldBy', { name: balancer }) : '')
-    this.step('balancer', balancer)
-    this.step('web', server, chip(serverMark, false))
-    this.step('database', node ?? say('cluster.js.noAnswer'), nodeMark && chip(nodeMark, true))
-    get(this, '#direct').hidden = balancer !== undefined
+  show(
+    { address, balancer, server, node }: ResponderIdentity,
+    serverMark: ServerMark,
+    nodeMark: ServerMark | undefined
+  ): void {
+    const step = this.showStep('address', address)
+    if (address) setText(queryRequired(step, '.more'), balancer ? t('cluster.js.heldBy', { name: balancer }) : '')
+    this.showStep('balancer', balancer)
+    this.showStep('web', server, createBadge(serverMark, false))
+    this.showStep('database', node ?? t('cluster.js.noAnswer'), nodeMark && createBadge(nodeMark, true))
+    queryRequired(this, '#direct').hidden = balancer !== undefined
   }
 
-  private step(name: string, text: string | undefined, mark?: HTMLElement): HTMLElement {
-    const step = get(this, `[data-step="${name}"]`)
+  private showStep(name: string, text: string | undefined, mark?: HTMLElement): HTMLElement {
+    const step = queryRequired(this, `[data-step="${name}"]`)
     step.hidden = text === undefined
-    const strong = get(step, 'strong')
+    const strong = queryRequired(step, 'strong')
     if (text !== undefined && strong.dataset.shown !== text) {
       strong.dataset.shown = text
       strong.replaceChildren(...(mark ? [mark, ' '] : []), text)

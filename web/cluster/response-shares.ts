@@ -1,17 +1,17 @@
-import { get, make, setText } from '../shared/dom.ts'
-import { say } from '../shared/texts.ts'
-import { chip } from './badge.ts'
-import { percent, whole } from './formats.ts'
-import type { Mark } from './marks.ts'
+import { createElement, queryRequired, setText } from '../shared/dom.ts'
+import { t } from '../shared/texts.ts'
+import { createBadge } from './badge.ts'
+import { integerFormat, percentFormat } from './formats.ts'
+import type { ServerMark } from './marks.ts'
 
 interface Tally {
-  mark: Mark
+  mark: ServerMark
   isNode: boolean
   count: number
-  row: Row
+  row: TableRow
 }
 
-interface Row {
+interface TableRow {
   element: HTMLElement
   count: HTMLElement
   bar: HTMLElement
@@ -19,20 +19,20 @@ interface Row {
 }
 
 /** Who gave how many of the answers; the legend under the strip has the same names. */
-class AnswerShares extends HTMLElement {
-  private readonly tallies = new Map<Mark, Tally>()
+class ResponseShares extends HTMLElement {
+  private readonly tallies = new Map<ServerMark, Tally>()
 
   connectedCallback(): void {
     this.drawNames()
   }
 
   /** How many answers web servers gave. */
-  get answers(): number {
-    return this.ordered(false).reduce((sum, { count }) => sum + count, 0)
+  get responseCount(): number {
+    return this.sortedTallies(false).reduce((sum, { count }) => sum + count, 0)
   }
 
-  count(mark: Mark, isNode: boolean): void {
-    const tally = this.tallies.get(mark) ?? { mark, isNode, count: 0, row: newRow(mark, isNode) }
+  count(mark: ServerMark, isNode: boolean): void {
+    const tally = this.tallies.get(mark) ?? { mark, isNode, count: 0, row: createTableRow(mark, isNode) }
     tally.count += 1
     if (this.tallies.has(mark)) return
     this.tallies.set(mark, tally)
@@ -41,12 +41,12 @@ class AnswerShares extends HTMLElement {
 
   draw(): void {
     for (const isNode of [false, true]) {
-      const tallies = this.ordered(isNode)
-      const all = tallies.reduce((sum, { count }) => sum + count, 0)
+      const tallies = this.sortedTallies(isNode)
+      const total = tallies.reduce((sum, { count }) => sum + count, 0)
       for (const { row, count } of tallies) {
-        setText(row.count, whole.format(count))
-        row.bar.style.setProperty('--share', String(count / all))
-        setText(row.percent, percent.format(count / all))
+        setText(row.count, integerFormat.format(count))
+        row.bar.style.setProperty('--share', String(count / total))
+        setText(row.percent, percentFormat.format(count / total))
       }
     }
   }
@@ -56,37 +56,37 @@ class AnswerShares extends HTMLElement {
     this.drawNames()
   }
 
-  private ordered(isNode: boolean): Tally[] {
+  private sortedTallies(isNode: boolean): Tally[] {
     return [...this.tallies.values()]
       .filter(tally => tally.isNode === isNode)
-      .sort((one, other) => one.mark.index - other.mark.index)
+      .sort((a, b) => a.mark.index - b.mark.index)
   }
 
   private drawNames(): void {
-    const ordered = [...this.ordered(false), ...this.ordered(true)]
-    get(this, 'tbody').replaceChildren(...ordered.map(({ row }) => row.element))
-    const items = ordered.map(({ mark, isNode }) => named(mark, isNode, mark.name))
-    const failed = named({ text: '✕', colour: 'bad' }, false, say('cluster.js.noAnswer'))
+    const ordered = [...this.sortedTallies(false), ...this.sortedTallies(true)]
+    queryRequired(this, 'tbody').replaceChildren(...ordered.map(({ row }) => row.element))
+    const items = ordered.map(({ mark, isNode }) => createLegendItem(mark, isNode, mark.name))
+    const failed = createLegendItem({ text: '✕', colour: 'bad' }, false, t('cluster.js.noAnswer'))
     document.getElementById('legend')?.replaceChildren(...items, failed)
   }
 }
 
-function named(mark: Parameters<typeof chip>[0], isNode: boolean, name: string): HTMLElement {
-  const item = make('li')
-  item.append(chip(mark, isNode), ` ${name}`)
+function createLegendItem(mark: Parameters<typeof createBadge>[0], isNode: boolean, name: string): HTMLElement {
+  const item = createElement('li')
+  item.append(createBadge(mark, isNode), ` ${name}`)
   return item
 }
 
-function newRow(mark: Mark, isNode: boolean): Row {
-  const element = make('tr')
-  const name = make('th')
+function createTableRow(mark: ServerMark, isNode: boolean): TableRow {
+  const element = createElement('tr')
+  const name = createElement('th')
   name.scope = 'row'
-  name.append(chip(mark, isNode), ` ${mark.name}`)
-  const count = make('td')
-  const share = make('td', 'share')
-  const bar = make('span', isNode ? 'chart-bar node' : 'chart-bar')
+  name.append(createBadge(mark, isNode), ` ${mark.name}`)
+  const count = createElement('td')
+  const share = createElement('td', 'share')
+  const bar = createElement('span', isNode ? 'chart-bar node' : 'chart-bar')
   bar.dataset.colour = String(mark.colour)
-  const percent = make('span')
+  const percent = createElement('span')
   share.append(bar, percent)
   element.append(name, count, share)
   return { element, count, bar, percent }
@@ -94,7 +94,7 @@ function newRow(mark: Mark, isNode: boolean): Row {
 
 declare global {
   interface HTMLElementTagNameMap {
-    'answer-shares': AnswerShares
+    'answer-shares': ResponseShares
   }
 }
-customElements.define('answer-shares', AnswerShares)
+customElements.define('answer-shares', ResponseShares)

@@ -1,36 +1,39 @@
 import { setText } from '../shared/dom.ts'
-import { say } from '../shared/texts.ts'
-import { tenths, whole } from './formats.ts'
+import { t } from '../shared/texts.ts'
+import { integerFormat, oneDecimalFormat } from './formats.ts'
 
-interface Pulse {
+interface StatusView {
   isPaused: boolean
   /** Since the last good answer; undefined before the first. */
-  silentMs: number | undefined
+  msSinceSuccess: number | undefined
   /** A longer silence is shown as an outage. */
-  slowMs: number
+  outageAfterMs: number
   good: number
   failed: number
 }
 
 /** One line: whether there are answers right now, and how many there were. */
-class AnswerPulse extends HTMLElement {
-  show({ isPaused, silentMs, slowMs, good, failed }: Pulse): void {
-    const isSilent = !isPaused && silentMs !== undefined && silentMs > slowMs
+class ResponseStatus extends HTMLElement {
+  show({ isPaused, msSinceSuccess, outageAfterMs, good, failed }: StatusView): void {
+    const isUnresponsive = !isPaused && msSinceSuccess !== undefined && msSinceSuccess > outageAfterMs
     const state = isPaused
-      ? say('cluster.js.paused')
-      : isSilent
-        ? `✕ ${say('cluster.js.silent', { seconds: tenths.format(silentMs / 1000) })}`
-        : silentMs === undefined
-          ? say('cluster.js.waiting')
-          : `✓ ${say('cluster.js.answering')}`
-    this.dataset.state = isSilent ? 'bad' : isPaused || silentMs === undefined ? 'nothing' : 'good'
-    setText(this, `${state} · ${say('cluster.js.counts', { good: whole.format(good), failed: whole.format(failed) })}`)
+      ? t('cluster.js.paused')
+      : isUnresponsive
+        ? `✕ ${t('cluster.js.silent', { seconds: oneDecimalFormat.format(msSinceSuccess / 1000) })}`
+        : msSinceSuccess === undefined
+          ? t('cluster.js.waiting')
+          : `✓ ${t('cluster.js.answering')}`
+    this.dataset.state = isUnresponsive ? 'bad' : isPaused || msSinceSuccess === undefined ? 'nothing' : 'good'
+    setText(
+      this,
+      `${state} · ${t('cluster.js.counts', { good: integerFormat.format(good), failed: integerFormat.format(failed) })}`
+    )
   }
 }
 
 declare global {
   interface HTMLElementTagNameMap {
-    'answer-pulse': AnswerPulse
+    'answer-pulse': ResponseStatus
   }
 }
-customElements.define('answer-pulse', AnswerPulse)
+customElements.define('answer-pulse', ResponseStatus)

@@ -1,60 +1,60 @@
-import { make } from '../shared/dom.ts'
-import type { Mark } from './marks.ts'
+import { createElement } from '../shared/dom.ts'
+import type { ServerMark } from './marks.ts'
 
 /** Half a minute: three lines of 40 on a wide screen, six of 20 on a phone. */
-const cells = 120
-const line = 40
-const half = 20
+const CELL_COUNT = 120
+const CELLS_PER_LINE = 40
+const CELLS_PER_HALF_LINE = 20
 
-const failed = { text: '✕', colour: 'bad' } as const
+const FAILED_MARK = { text: '✕', colour: 'bad' } as const
 
 /** A fixed number of cells, filled in the order of sending. When it is full its oldest line goes. */
-class AnswerStrip extends HTMLElement {
-  private at = 0
+class ResponseStrip extends HTMLElement {
+  private nextIndex = 0
 
   connectedCallback(): void {
     this.clear()
   }
 
   /** The next cell, for a question that was sent. */
-  take(): Element {
-    if (this.at === cells) {
-      for (const old of [...this.children].slice(0, line)) old.remove()
-      this.append(...Array.from({ length: line }, newCell))
-      this.at -= line
+  takeCell(): Element {
+    if (this.nextIndex === CELL_COUNT) {
+      for (const old of [...this.children].slice(0, CELLS_PER_LINE)) old.remove()
+      this.append(...Array.from({ length: CELLS_PER_LINE }, createCell))
+      this.nextIndex -= CELLS_PER_LINE
     }
-    const cell = this.children[this.at] as Element
+    const cell = this.children[this.nextIndex] as Element
     // Its label then goes to the right, where there is room for it.
-    if (this.at % half < half / 2) cell.classList.add('early')
-    this.at += 1
+    if (this.nextIndex % CELLS_PER_HALF_LINE < CELLS_PER_HALF_LINE / 2) cell.classList.add('early')
+    this.nextIndex += 1
     cell.classList.add('asked')
     return cell
   }
 
-  answer(cell: Element, server: Mark, node: Mark | undefined): void {
+  showResponse(cell: Element, server: ServerMark, node: ServerMark | undefined): void {
     cell.classList.remove('asked')
-    const [first, second] = cell.children
-    show(first, server)
-    show(second, node ?? failed)
+    const [serverMark, nodeMark] = cell.children
+    showMark(serverMark, server)
+    showMark(nodeMark, node ?? FAILED_MARK)
   }
 
-  fail(cell: Element): void {
+  showFailure(cell: Element): void {
     cell.classList.remove('asked')
-    for (const mark of cell.children) show(mark, failed)
+    for (const mark of cell.children) showMark(mark, FAILED_MARK)
   }
 
   /** At the cell with which a gap ended. */
-  label(cell: Element, text: string): void {
-    this.unlabel(cell)
-    cell.append(make('span', 'label', text))
+  setLabel(cell: Element, text: string): void {
+    this.removeLabel(cell)
+    cell.append(createElement('span', 'label', text))
   }
 
-  unlabel(cell: Element): void {
+  removeLabel(cell: Element): void {
     cell.querySelector('.label')?.remove()
   }
 
   /** Questions that nobody waits for any more, as the page was paused. */
-  drop(): void {
+  cancelPending(): void {
     for (const cell of this.querySelectorAll('.asked')) {
       cell.classList.remove('asked')
       if (cell.firstChild) cell.firstChild.textContent = '·'
@@ -62,18 +62,18 @@ class AnswerStrip extends HTMLElement {
   }
 
   clear(): void {
-    this.at = 0
-    this.replaceChildren(...Array.from({ length: cells }, newCell))
+    this.nextIndex = 0
+    this.replaceChildren(...Array.from({ length: CELL_COUNT }, createCell))
   }
 }
 
-function newCell(): HTMLElement {
-  const cell = make('span', 'cell')
-  cell.append(make('span', 'mark'), make('span', 'mark node'))
+function createCell(): HTMLElement {
+  const cell = createElement('span', 'cell')
+  cell.append(createElement('span', 'mark'), createElement('span', 'mark node'))
   return cell
 }
 
-function show(mark: Element | undefined, { text, colour }: { text: string; colour: number | 'bad' }): void {
+function showMark(mark: Element | undefined, { text, colour }: { text: string; colour: number | 'bad' }): void {
   if (!(mark instanceof HTMLElement)) return
   mark.textContent = text
   mark.dataset.colour = String(colour)
@@ -81,7 +81,7 @@ function show(mark: Element | undefined, { text, colour }: { text: string; colou
 
 declare global {
   interface HTMLElementTagNameMap {
-    'answer-strip': AnswerStrip
+    'answer-strip': ResponseStrip
   }
 }
-customElements.define('answer-strip', AnswerStrip)
+customElements.define('answer-strip', ResponseStrip)

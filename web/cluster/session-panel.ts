@@ -1,8 +1,8 @@
-import { get, setText } from '../shared/dom.ts'
-import { say } from '../shared/texts.ts'
-import { whole } from './formats.ts'
+import { queryRequired, setText } from '../shared/dom.ts'
+import { t } from '../shared/texts.ts'
+import { integerFormat } from './formats.ts'
 
-export interface Session {
+export interface SessionSummary {
   madeOn: string
   email: string
 }
@@ -10,16 +10,16 @@ export interface Session {
 /** Shows which server made the session, and how often a new login was needed, which should be never. */
 class SessionPanel extends HTMLElement {
   /** `session` is null where nobody is signed in. */
-  show(session: Session | null, servedBy: string | undefined): void {
+  show(session: SessionSummary | null, servedBy: string | undefined): void {
     const text = session
-      ? say('cluster.js.session', { madeOn: session.madeOn, server: servedBy })
-      : say('cluster.js.noSession')
-    setText(get(this, '#session-text'), text)
+      ? t('cluster.js.session', { madeOn: session.madeOn, server: servedBy })
+      : t('cluster.js.noSession')
+    setText(queryRequired(this, '#session-text'), text)
   }
 
   showLogins(count: number): void {
-    get(this, '#logins').hidden = false
-    setText(get(this, '#logins strong'), whole.format(count))
+    queryRequired(this, '#logins').hidden = false
+    setText(queryRequired(this, '#logins strong'), integerFormat.format(count))
     this.classList.toggle('bad', count > 0)
   }
 }

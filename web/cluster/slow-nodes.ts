@@ -1,23 +1,23 @@
-import { get, setText } from '../shared/dom.ts'
-import { say } from '../shared/texts.ts'
-import { readState } from './site-forms.ts'
+import { queryRequired, setText } from '../shared/dom.ts'
+import { t } from '../shared/texts.ts'
+import { fetchJsonState } from './site-forms.ts'
 
-const everyMs = 5_000
+const POLL_INTERVAL_MS = 5_000
 
 /** Names the database nodes that all others wait for: the answers only show that writing is slow, through whichever node. */
 class SlowNodes extends HTMLElement {
   connectedCallback(): void {
-    setInterval(() => void this.look(), everyMs)
+    setInterval(() => void this.poll(), POLL_INTERVAL_MS)
   }
 
-  private async look(): Promise<void> {
+  private async poll(): Promise<void> {
     if (document.hidden) return
-    const answer = await readState('/cluster')
-    if (!answer?.ok) return
-    const { slowNodes } = answer.json as { slowNodes: string[] }
-    const line = get(this, 'p')
+    const response = await fetchJsonState('/cluster')
+    if (!response?.ok) return
+    const { slowNodes } = response.json as { slowNodes: string[] }
+    const line = queryRequired(this, 'p')
     line.hidden = slowNodes.length === 0
-    setText(line, line.hidden ? '' : say('cluster.js.slow', { names: slowNodes.join(', ') }))
+    setText(line, line.hidden ? '' : t('cluster.js.slow', { names: slowNodes.join(', ') }))
   }
 }
 

@@ -1,18 +1,24 @@
-import { type Entry, findTextError, type NewRow, newEntry, versionOf } from '../outbox/entry.ts'
+import {
+  createOutboxEntry,
+  type EnteredRow,
+  findTextError,
+  getChangeVersion,
+  type OutboxEntry
+} from '../outbox/entry.ts'
 import { outbox } from '../outbox/page-outbox.ts'
-import { fieldsOf } from '../shared/account.ts'
+import { readFormFields } from '../shared/account.ts'
 import { isComposing } from '../shared/composing.ts'
-import { get, make } from '../shared/dom.ts'
-import { say } from '../shared/texts.ts'
+import { createElement, queryRequired } from '../shared/dom.ts'
+import { t } from '../shared/texts.ts'
 import type { ItemList } from './item-list.ts'
-import type { Offer } from './list-actions.ts'
-import { toast } from './toast-region.ts'
+import type { FollowUpAction } from './list-actions.ts'
+import { showToast } from './toast-region.ts'
 
 /** After this long, the form shows that it is still sending. */
-const slowMs = 400
+const SLOW_NOTICE_AFTER_MS = 400
 
 /** One row for each line: the fallback while the line parser is not loaded. */
-const linesOf = (text: string): NewRow[] =>
+const splitIntoRows = (text: string): EnteredRow[] =>
   text
     .split('\n')
     .filter(line => line.trim())
@@ -27,24 +33,24 @@ class AddItem extends HTMLElement {
       event.preventDefault()
       void this.send()
     })
-    this.field.addEventListener('keydown', this.sendByKey)
-    this.addEventListener('click', this.takeAlong)
+    this.field.addEventListener('keydown', this.onKeyDown)
+    this.addEventListener('click', this.copyTextToLink)
   }
 
   private get form(): HTMLFormElement {
-    return get(this, 'form')
+    return queryRequired(this, 'form')
   }
 
   private get sendButton(): HTMLButtonElement {
-    return get(this, '.send')
+    return queryRequired(this, '.send')
   }
 
   private get field(): HTMLTextAreaElement {
-    return get(this, 'textarea')
+    return queryRequired(this, 'textarea')
   }
 
   /** The link to the detailed form takes the typed text along. */
-  private readonly takeAlong = ({ target }: Event): void => {
+  private readonly copyTextToLink = ({ target }: Event): void => {
     const link = (target as Element).closest<HTMLAnchorElement>('.fields a')
     const text = this.field.value
     if (!link || !text) return
@@ -54,7 +60,7 @@ class AddItem extends HTMLElement {
   }
 
   /** Enter sends, and Shift+Enter begins a new line. */
-  private readonly sendByKey = (event: KeyboardEvent): void => {
+  private readonly onKeyDown = (event: KeyboardEvent): void => {
     const { key, repeat } = event
     if (key !== 'Enter' || isComposing(event) || event.shiftKey || event.altKey || event.ctrlKey || event.metaKey)
       return
@@ -66,38 +72,44 @@ class AddItem extends HTMLElement {
     if (this.isSending) return
     const list = document.querySelector('item-list')
     if (!list) return
-    if (!outbox.hasRoom()) return this.showState(say('list.js.tooMany'), true)
-    const { csrf_token: _, operation: __, ...fields } = fieldsOf(this.form)
+    if (!outbox.hasCapacity()) return this.showState(t('list.js.tooMany'), true)
+    const { csrf_token: _, operation: __, ...fields } = readFormFields(this.form)
     const { entry: text = '' } = fields
-    if (!text.trim()) return this.showError(say('field.required'))
-    const rows = this.querySelector('quick-hints')?.rows ?? linesOf(text)
-    const entry = newEntry({ ...list.origin, action: '', fields, name: linesOf(text)[0]?.type ?? '', rows })
+    if (!text.trim()) return this.showError(t('field.required'))
+    const rows = this.querySelector('quick-hints')?.rows ?? splitIntoRows(text)
+    const entry = createOutboxEntry({
+      ...list.entryTarget,
+      action: '',
+      fields,
+      name: splitIntoRows(text)[0]?.type ?? '',
+      rows
+    })
     this.setSending(true)
-    const slow = setTimeout(() => this.showState(say('list.js.adding')), slowMs)
-    const goOn = () => {
-      clearTimeout(slow)
+    const slowTimer = setTimeout(() => this.showState(t('list.js.adding')), SLOW_NOTICE_AFTER_MS)
+    const finishSending = () => {
+      clearTimeout(slowTimer)
       this.setSending(false)
     }
-    let isSafe = false
+    let isQueued = false
     const settled = await outbox.enqueue(entry, () => {
       // The outbox has the entry, so the field is free for the next one.
-      isSafe = true
-      goOn()
-      this.empty()
+      isQueued = true
+      finishSending()
+      this.resetForm()
       list.changes.reportWaiting(entry)
     })
-    if (!isSafe) goOn()
+    if (!isQueued) finishSending()
     const error = settled?.outcome && settled.refusal === undefined && findTextError(settled.outcome)
     if (error) {
       this.showState('')
       return this.showError(error)
     }
-    if (!isSafe) this.empty()
-    if (settled) this.report(list, settled)
+    if (!isQueued) this.resetForm()
+    if (settled) this.reportOutcome(list, settled)
     await list.refresh(true)
   }
 
-  private empty(): void {
+  private resetForm(): void {
     this.showError('')
     this.showState('')
     this.form.reset()
@@ -105,19 +117,19 @@ class AddItem extends HTMLElement {
     this.dispatchEvent(new CustomEvent('item-added', { bubbles: true }))
   }
 
-  private report(list: ItemList, entry: Entry): void {
+  private reportOutcome(list: ItemList, entry: OutboxEntry): void {
     const { changes } = list
-    list.noteOwn(entry)
+    list.recordOwnChange(entry)
     if (entry.refusal !== undefined) {
       changes.reportNotice(entry)
       return
     }
-    const { message, action: offer } = (entry.outcome?.json ?? {}) as { message?: string; action?: Offer }
-    toast(
+    const { message, action: offer } = (entry.outcome?.json ?? {}) as { message?: string; action?: FollowUpAction }
+    showToast(
       String(message),
       'success',
-      versionOf(entry) === undefined ? undefined : () => changes.undo(entry),
-      offer && { text: offer.text, act: () => changes.acceptOffer(entry, offer, entry.name) }
+      getChangeVersion(entry) === undefined ? undefined : () => changes.undo(entry),
+      offer && { text: offer.text, onClick: () => changes.runFollowUp(entry, offer, entry.name) }
     )
   }
 
@@ -127,14 +139,14 @@ class AddItem extends HTMLElement {
     this.field.readOnly = isSending
   }
 
-  private showState(text: string, isWrong = false): void {
-    get(this, '.state').replaceChildren(...(text ? [make('p', isWrong ? 'wrong' : '', text)] : []))
+  private showState(text: string, isError = false): void {
+    queryRequired(this, '.state').replaceChildren(...(text ? [createElement('p', isError ? 'wrong' : '', text)] : []))
   }
 
   /** Shows an error at the field; an empty text removes it. */
   private showError(text: string): void {
     this.querySelector('.summary')?.remove()
-    get(this, '#e-entry').textContent = text
+    queryRequired(this, '#e-entry').textContent = text
     for (const [name, value] of Object.entries({ 'aria-invalid': 'true', 'aria-describedby': 'e-entry' })) {
       if (text) this.field.setAttribute(name, value)
       else this.field.removeAttribute(name)

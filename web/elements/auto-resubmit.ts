@@ -1,12 +1,12 @@
-import { make } from '../shared/dom.ts'
-import { say } from '../shared/texts.ts'
+import { createElement } from '../shared/dom.ts'
+import { t } from '../shared/texts.ts'
 
 /** Around a form that could not be carried out: sends it by itself, unless something has to be typed again. */
-class SendAgain extends HTMLElement {
+class AutoResubmit extends HTMLElement {
   connectedCallback(): void {
     if (!this.hasAttribute('after') || this.querySelector('input[type="password"]')) return
     const afterSeconds = Number(this.getAttribute('after'))
-    const notice = make('p', 'hint', say('resend.auto'))
+    const notice = createElement('p', 'hint', t('resend.auto'))
     this.append(notice)
     // Not `requestSubmit`, which Safari has from 16 on.
     const timer = setTimeout(() => this.querySelector('button')?.click(), afterSeconds * 1_000)
@@ -19,4 +19,4 @@ class SendAgain extends HTMLElement {
   }
 }
 
-customElements.define('send-again', SendAgain)
+customElements.define('send-again', AutoResubmit)

@@ -1,39 +1,39 @@
-import { doubtOf, type EmailDoubt } from '../../src/accounts/email-typos.ts'
-import { get, make, makeButton } from '../shared/dom.ts'
-import { say } from '../shared/texts.ts'
+import { detectEmailTypo, type EmailTypo } from '../../src/accounts/email-typos.ts'
+import { createElement, createPlainButton, queryRequired } from '../shared/dom.ts'
+import { t } from '../shared/texts.ts'
 
 /** Below an email: asks about one that looks mistyped before its form is sent, with a button for each answer. */
-class EmailQuestion extends HTMLElement {
+class EmailTypoPrompt extends HTMLElement {
   connectedCallback(): void {
     const form = this.closest('form')
     form?.addEventListener('submit', event => {
-      const input = get<HTMLInputElement>(form, 'input[name="email"]')
-      const isUntouched = form.querySelector<HTMLInputElement>('[name="was_email"]')?.value === input.value
-      const doubt = doubtOf(input.value)
+      const input = queryRequired<HTMLInputElement>(form, 'input[name="email"]')
+      const isUnchanged = form.querySelector<HTMLInputElement>('[name="was_email"]')?.value === input.value
+      const typo = detectEmailTypo(input.value)
       // The server has asked already, and these are its buttons.
-      if (!doubt || isUntouched || this.querySelector('[name="sure"]')) return
+      if (!typo || isUnchanged || this.querySelector('[name="sure"]')) return
       event.preventDefault()
-      this.ask(form, input, doubt)
+      this.showChoices(form, input, typo)
     })
   }
 
-  private ask(form: HTMLFormElement, input: HTMLInputElement, { email, meant }: EmailDoubt): void {
-    const question = get(input.parentElement as HTMLElement, '.wrong')
-    question.textContent =
-      meant === undefined ? say('email.incomplete', { email }) : say('email.meant', { email: meant })
-    const answers = make('p', 'actions')
-    for (const answer of meant === undefined ? [email] : [meant, email]) {
-      const button = makeButton('second', say('email.use', { email: answer }), () => {
-        input.value = answer
+  private showChoices(form: HTMLFormElement, input: HTMLInputElement, { email, suggestion }: EmailTypo): void {
+    const message = queryRequired(input.parentElement as HTMLElement, '.wrong')
+    message.textContent =
+      suggestion === undefined ? t('email.incomplete', { email }) : t('email.meant', { email: suggestion })
+    const actions = createElement('p', 'actions')
+    for (const address of suggestion === undefined ? [email] : [suggestion, email]) {
+      const button = createPlainButton('second', t('email.use', { email: address }), () => {
+        input.value = address
         // `submit()` leaves out the button's `ask` field, so the server does not ask again.
         form.submit()
       })
-      button.setAttribute('aria-describedby', question.id)
-      answers.append(button)
+      button.setAttribute('aria-describedby', message.id)
+      actions.append(button)
     }
-    this.replaceChildren(answers)
-    get(answers, 'button').focus()
+    this.replaceChildren(actions)
+    queryRequired(actions, 'button').focus()
   }
 }
 
-customElements.define('email-question', EmailQuestion)
+customElements.define('email-question', EmailTypoPrompt)

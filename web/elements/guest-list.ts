@@ -1,23 +1,23 @@
-import { mustFollow } from '../outbox/dependencies.ts'
-import { findMissing, type ListCopy } from '../outbox/effects.ts'
-import { isReceipt, newEntry } from '../outbox/entry.ts'
+import { mustBeSentAfter } from '../outbox/dependencies.ts'
+import { findEntriesMissingFromCopy, type ListCopy } from '../outbox/effects.ts'
+import { createOutboxEntry, isReceipt } from '../outbox/entry.ts'
 import { onOutboxChange, outbox, pageRequestedAt, pruneReceipts } from '../outbox/page-outbox.ts'
-import { get, parsePage, setText } from '../shared/dom.ts'
-import { isOurPage, requestSite, sleep } from '../shared/request.ts'
-import { say } from '../shared/texts.ts'
-import { boxIn, rowOf, typeIn } from './item-rows.ts'
-import { markWaiting, showEntries } from './optimistic-updates.ts'
-import { describeChange, seenOn } from './remote-changes.ts'
-import { holdRows } from './scroll-anchor.ts'
+import { parseHtmlPage, queryRequired, setText } from '../shared/dom.ts'
+import { fetchFromApp, isAppPage, sleep } from '../shared/request.ts'
+import { t } from '../shared/texts.ts'
+import { findCheckbox, findClosestRow, readItemName } from './item-rows.ts'
+import { applyEntriesToList, markWaitingRows } from './optimistic-updates.ts'
+import { describeRemoteChanges, snapshotItems } from './remote-changes.ts'
+import { captureScrollAnchor } from './scroll-anchor.ts'
 
 const TIMEOUT_MS = 10_000
 /** How long an addition waits for a tick of its item. */
 const SEND_TIMEOUT_MS = 3_000
-const POLL_MS = 5_000
+const POLL_INTERVAL_MS = 5_000
 /** When the site is unavailable, or was requested too often from this network. */
-const RETRY_MS = 30_000
+const RETRY_DELAY_MS = 30_000
 /** Nothing moves sooner after a tap. */
-const QUIET_MS = 3_000
+const TAP_PAUSE_MS = 3_000
 
 /** The list of a guest. Ticks go through the outbox. A guest has no session and so no stream, and the page polls instead. */
 class GuestList extends HTMLElement {
@@ -26,14 +26,14 @@ class GuestList extends HTMLElement {
   private copy!: ListCopy
 
   connectedCallback(): void {
-    this.copy = this.describe(this, pageRequestedAt)
+    this.copy = this.toListCopy(this, pageRequestedAt)
     for (const type of ['pointerdown', 'keydown', 'change']) {
       this.addEventListener(type, () => {
         this.touchedAt = performance.now()
       })
     }
     this.addEventListener('change', ({ target }) => this.tick(target as HTMLInputElement))
-    for (const box of this.boxes) if (box.checked !== box.defaultChecked) this.tick(box)
+    for (const box of this.checkboxes) if (box.checked !== box.defaultChecked) this.tick(box)
     this.closest('form')?.addEventListener('submit', event => {
       event.preventDefault()
       void this.add(event.target as HTMLFormElement)
@@ -41,39 +41,39 @@ class GuestList extends HTMLElement {
     onOutboxChange(() => this.showOutbox(this))
     void pruneReceipts(this.copy)
     document.addEventListener('visibilitychange', () => void this.poll())
-    this.schedulePoll(POLL_MS)
+    this.schedulePoll(POLL_INTERVAL_MS)
   }
 
-  private describe(list: Element, requestedAt: number): ListCopy {
-    return { paths: [this.base], version: Number(list.getAttribute('version')), requestedAt }
+  private toListCopy(list: Element, requestedAt: number): ListCopy {
+    return { paths: [this.basePath], version: Number(list.getAttribute('version')), requestedAt }
   }
 
   private tick(box: HTMLInputElement): void {
     const fields = { [box.checked ? 'done' : 'open']: box.value }
-    const entry = newEntry({
+    const entry = createOutboxEntry({
       account: outbox.account,
-      list: this.base,
+      list: this.basePath,
       action: 'marcar',
       fields,
-      name: typeIn(rowOf(box) ?? undefined)
+      name: readItemName(findClosestRow(box) ?? undefined)
     })
-    if (!outbox.hasRoom()) {
+    if (!outbox.hasCapacity()) {
       box.checked = !box.checked
-      setText(document.getElementById('e-entry'), say('list.js.tooMany'))
+      setText(document.getElementById('e-entry'), t('list.js.tooMany'))
       return
     }
-    void outbox.enqueue(entry, () => {}).then(() => this.schedulePoll(QUIET_MS))
+    void outbox.enqueue(entry, () => {}).then(() => this.schedulePoll(TAP_PAUSE_MS))
     this.showOutbox(this)
   }
 
   /** Submits the form, unless its text would overtake a tick of the same item. */
   private async add(form: HTMLFormElement): Promise<void> {
-    const fields = { entry: get<HTMLInputElement>(form, '#f-entry').value }
-    const addition = newEntry({ account: outbox.account, list: this.base, action: '', fields, name: '' })
-    const findEarlier = () => outbox.pending.find(tick => mustFollow(addition, tick))
+    const fields = { entry: queryRequired<HTMLInputElement>(form, '#f-entry').value }
+    const addition = createOutboxEntry({ account: outbox.account, list: this.basePath, action: '', fields, name: '' })
+    const findEarlier = () => outbox.pending.find(tick => mustBeSentAfter(addition, tick))
     if (findEarlier()) await Promise.race([outbox.send(), sleep(SEND_TIMEOUT_MS)])
     const earlier = findEarlier()
-    if (earlier) return setText(document.getElementById('e-entry'), say('list.js.tickFirst', { type: earlier.name }))
+    if (earlier) return setText(document.getElementById('e-entry'), t('list.js.tickFirst', { type: earlier.name }))
     // The checkboxes would repeat ticks that others may have taken back since.
     const inputs = Array.from(this.querySelectorAll('input'))
     for (const input of inputs) input.disabled = true
@@ -82,9 +82,9 @@ class GuestList extends HTMLElement {
   }
 
   private showOutbox(list: Element): void {
-    const entries = findMissing(outbox.entries, this.copy)
-    showEntries(list, entries)
-    markWaiting(list, entries)
+    const entries = findEntriesMissingFromCopy(outbox.entries, this.copy)
+    applyEntriesToList(list, entries)
+    markWaitingRows(list, entries)
   }
 
   private schedulePoll(delayMs: number): void {
@@ -96,42 +96,44 @@ class GuestList extends HTMLElement {
     clearTimeout(this.timer)
     if (document.hidden) return
     const requestedAt = Date.now()
-    const response = await requestSite(this.getAttribute('src') ?? '', {
+    const response = await fetchFromApp(this.getAttribute('src') ?? '', {
       headers: { accept: 'text/html' },
       timeoutMs: TIMEOUT_MS
     })
-    const isClosed = response && isOurPage(response) && [404, 410].includes(response.status)
+    const isLinkInvalid = response && isAppPage(response) && [404, 410].includes(response.status)
     // The link's page says why it no longer works. Before that, the guest has to see which ticks were not saved.
-    if (isClosed && outbox.entries.every(entry => entry.list !== this.base || isReceipt(entry)))
+    if (isLinkInvalid && outbox.entries.every(entry => entry.list !== this.basePath || isReceipt(entry)))
       return location.reload()
-    const fresh = response?.ok ? parsePage(response.text).querySelector('guest-list') : null
-    if (fresh && performance.now() - this.touchedAt >= QUIET_MS && requestedAt >= this.copy.requestedAt) {
-      this.copy = this.describe(fresh, requestedAt)
+    const fresh = response?.ok ? parseHtmlPage(response.text).querySelector('guest-list') : null
+    if (fresh && performance.now() - this.touchedAt >= TAP_PAUSE_MS && requestedAt >= this.copy.requestedAt) {
+      this.copy = this.toListCopy(fresh, requestedAt)
       this.show(fresh)
     }
-    this.schedulePoll(fresh || isClosed ? POLL_MS : RETRY_MS)
+    this.schedulePoll(fresh || isLinkInvalid ? POLL_INTERVAL_MS : RETRY_DELAY_MS)
   }
 
   private show(fresh: Element): void {
     this.showOutbox(fresh)
     if (fresh.innerHTML === this.innerHTML) return
-    const focused = this.contains(document.activeElement) ? rowOf(document.activeElement) : null
-    const before = seenOn(this)
-    const putBack = holdRows(this)
+    const focused = this.contains(document.activeElement) ? findClosestRow(document.activeElement) : null
+    const before = snapshotItems(this)
+    const restoreScroll = captureScrollAnchor(this)
     this.replaceChildren(...Array.from(fresh.childNodes))
-    if (focused) boxIn(document.getElementById(focused.id))?.focus({ preventScroll: true })
-    putBack()
-    const after = seenOn(this)
-    const states = (rows: typeof before) => String(Array.from(rows, ([id, { isTicked }]) => [id, isTicked]).sort())
+    if (focused) findCheckbox(document.getElementById(focused.id))?.focus({ preventScroll: true })
+    restoreScroll()
+    const after = snapshotItems(this)
+    const serializeTicks = (rows: typeof before) =>
+      String(Array.from(rows, ([id, { isTicked }]) => [id, isTicked]).sort())
     // The guest's own ticks move into the basket unannounced.
-    if (states(before) !== states(after)) setText(document.getElementById('others'), describeChange(before, after))
+    if (serializeTicks(before) !== serializeTicks(after))
+      setText(document.getElementById('others'), describeRemoteChanges(before, after))
   }
 
-  private get base(): string {
+  private get basePath(): string {
     return this.closest('form')?.getAttribute('action') ?? ''
   }
 
-  private get boxes(): HTMLInputElement[] {
+  private get checkboxes(): HTMLInputElement[] {
     return Array.from(this.querySelectorAll<HTMLInputElement>('input[name="done"]'))
   }
 }

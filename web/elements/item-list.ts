@@ -1,5 +1,5 @@
-import { findMissing, type ListCopy } from '../outbox/effects.ts'
-import { type Entry, isPending, versionOf } from '../outbox/entry.ts'
+import { findEntriesMissingFromCopy, type ListCopy } from '../outbox/effects.ts'
+import { getChangeVersion, isPendingEntry, type OutboxEntry } from '../outbox/entry.ts'
 import {
   goToLogin,
   hasUnstoredEntries,
@@ -9,23 +9,23 @@ import {
   pageRequestedAt,
   pruneReceipts
 } from '../outbox/page-outbox.ts'
-import { accountOfPage } from '../shared/account.ts'
-import { make, parsePage, setText } from '../shared/dom.ts'
+import { getPageAccountId } from '../shared/account.ts'
+import { createElement, parseHtmlPage, setText } from '../shared/dom.ts'
 import type { ListVersion } from '../shared/probe.ts'
 import { sleep, withJitter } from '../shared/request.ts'
-import { isWriting, reloadWithDraft } from './draft.ts'
+import { isTypingDraft, reloadWithDraft } from './draft.ts'
 import { ItemPanel } from './item-panel.ts'
-import { amountIn, keepFocus, rowOf } from './item-rows.ts'
-import { ListChanges } from './list-actions.ts'
-import { fetchListPage, showSurroundings } from './list-page.ts'
-import { fillBasket, markWaiting, showEntries } from './optimistic-updates.ts'
-import { describeChange, seenOn } from './remote-changes.ts'
-import { holdRows } from './scroll-anchor.ts'
+import { findAmountButton, findClosestRow, restoreRowFocus } from './item-rows.ts'
+import { ListActions } from './list-actions.ts'
+import { fetchListPage, updateListHeader } from './list-page.ts'
+import { applyEntriesToList, markWaitingRows, moveTickedToBasket } from './optimistic-updates.ts'
+import { describeRemoteChanges, snapshotItems } from './remote-changes.ts'
+import { captureScrollAnchor } from './scroll-anchor.ts'
 import type { filterByShop } from './shop-filter.ts'
 import { TapGuard } from './tap-guard.ts'
 
 const MORPH_TIMEOUT_MS = 10_000
-const FIRST_RETRY_MS = 500
+const INITIAL_RETRY_MS = 500
 const MAX_RETRY_MS = 5_000
 
 /**
@@ -34,17 +34,17 @@ const MAX_RETRY_MS = 5_000
  */
 export class ItemList extends HTMLElement {
   /** Loads the morph function; app.ts sets this. Without it the rows are replaced. */
-  static morphing: () => Promise<((list: Element, fresh: Element) => unknown) | undefined> = async () => undefined
+  static loadMorph: () => Promise<((list: Element, fresh: Element) => unknown) | undefined> = async () => undefined
   /** Loads the shop filter for cached pages; app.ts sets this. */
-  static filtering: () => Promise<{ filterByShop?: typeof filterByShop }> = async () => ({})
+  static loadShopFilter: () => Promise<{ filterByShop?: typeof filterByShop }> = async () => ({})
 
-  readonly changes = new ListChanges(this)
+  readonly changes = new ListActions(this)
   private readonly panel = new ItemPanel(this, this.changes)
   private readonly taps = new TapGuard()
   /** The server's latest HTML, without local changes. */
-  private served = ''
+  private serverHtml = ''
   /** The keys of the outbox entries that the rows already show. */
-  private applied = new Set<string>()
+  private appliedKeys = new Set<string>()
   /** When `served` was requested. */
   private requestedAt = pageRequestedAt
   /** The keys of this list's pending entries, as last seen. The list refreshes when one is no longer pending. */
@@ -54,20 +54,20 @@ export class ItemList extends HTMLElement {
   /** The outbox has changed since the rows were last rebuilt. */
   private needsRedraw = false
   private timer?: number
-  private refreshes = 0
+  private refreshCount = 0
   /** The latest refresh. */
   private refreshing?: Promise<void>
   /** The latest change that this page made itself, and the latest that it was told of. */
   private ownVersion = 0
-  private heardVersion = 0
+  private notifiedVersion = 0
 
   connectedCallback(): void {
-    this.served = this.outerHTML
+    this.serverHtml = this.outerHTML
     // With scripts each tick is saved at once, so other controls need not submit the rows' form.
     for (const control of document.querySelectorAll('[form="items"]')) {
       for (const name of ['form', 'formaction']) control.removeAttribute(name)
     }
-    this.taps.watch(this)
+    this.taps.attach(this)
     // Not on `submit`: which button it was, Safari tells from 15.4 on.
     this.addEventListener('click', event => this.onClick(event), true)
     this.addEventListener('change', event => {
@@ -89,61 +89,62 @@ export class ItemList extends HTMLElement {
   }
 
   /** Handles a live update: refreshes, unless the page already shows that version. */
-  hear({ list, version }: ListVersion): void {
-    const own = this.number
-    if (own > 0 && list !== own) return
+  onLiveUpdate({ list, version }: ListVersion): void {
+    const ownListId = this.listId
+    if (ownListId > 0 && list !== ownListId) return
     if (version === null) {
-      if (own > 0) void this.refresh()
+      if (ownListId > 0) void this.refresh()
     } else {
-      this.heardVersion = version
+      this.notifiedVersion = version
       // A lower version is news, too: the database may have been restored.
       if (this.isOffline || (version !== this.version && version !== this.ownVersion)) this.refreshWhenQuiet()
     }
   }
 
   /** Fetches the list, and shows it once the taps have stopped. `isNew` highlights the added rows. */
-  async refresh(isNew = false): Promise<void> {
+  async refresh(highlightNew = false): Promise<void> {
     if (this.isOffline && this.needsRedraw) await this.redraw()
-    const known = new Set(Array.from(this.querySelectorAll('li'), row => row.id))
+    const previousIds = new Set(Array.from(this.querySelectorAll('li'), row => row.id))
     this.refreshing = this.fetchPage()
     await this.refreshing
-    if (isNew) for (const row of this.querySelectorAll('li')) if (!known.has(row.id)) row.classList.add('new')
+    if (highlightNew)
+      for (const row of this.querySelectorAll('li')) if (!previousIds.has(row.id)) row.classList.add('new')
   }
 
   private async fetchPage(): Promise<void> {
-    this.refreshes += 1
-    const mine = this.refreshes
-    const fetched = await fetchListPage(this.home)
-    const morph = await this.morph()
+    this.refreshCount += 1
+    const refreshId = this.refreshCount
+    const fetched = await fetchListPage(this.sourceUrl)
+    const morph = await this.getMorph()
     // A newer refresh has started, so the caller waits for that one.
-    if (mine !== this.refreshes) return this.refreshing
+    if (refreshId !== this.refreshCount) return this.refreshing
     if (fetched.state === 'unavailable') return this.retryRefresh()
     this.retryMs = undefined
     if (fetched.state === 'signedOut' || (fetched.state === 'otherAccount' && outbox.pending.length > 0))
       return goToLogin()
     if (fetched.state !== 'found') return location.reload()
     // After a first list was handed over, `/carrinho/` is a new one.
-    const isHandedOver = this.number > 0 && fetched.listId !== this.number
+    const isHandedOver = this.listId > 0 && fetched.listId !== this.listId
     // Another release's rows need its script, and another role needs other controls.
     const needsReload = fetched.isOtherRelease || fetched.isOtherRole || isHandedOver
     // The reload waits while it would interrupt or lose something.
-    if (needsReload && (isWriting() || hasUnstoredEntries())) this.taps.pause()
+    if (needsReload && (isTypingDraft() || hasUnstoredEntries())) this.taps.pause()
     if (fetched.isOtherRelease && this.panel.isOpen) this.taps.pause()
     // The list was touched during the fetch.
     if (this.taps.remainingMs > 0) return this.refreshWhenQuiet()
     if (isHandedOver) history.replaceState(null, '', `${this.path}/${location.search}`)
     if (needsReload) return reloadWithDraft()
-    this.served = fetched.html
+    this.serverHtml = fetched.html
     this.requestedAt = fetched.requestedAt
     delete document.body.dataset.saved
     this.show(fetched.page, morph)
-    if (location.pathname + location.search !== this.home) history.replaceState(null, '', this.home)
+    if (location.pathname + location.search !== this.sourceUrl) history.replaceState(null, '', this.sourceUrl)
   }
 
   private async retryRefresh(): Promise<void> {
     // Additions that were not shown early have to be now.
     this.needsRedraw ||= this.retryMs === undefined
-    this.retryMs = Math.min(2 * (this.retryMs ?? FIRST_RETRY_MS / 2), MAX_RETRY_MS)
+    this.retryMs = Math.min(2 * (this.retryMs ?? INITIAL_RETRY_MS / 2), MAX_RETRY_MS)
     if (this.needsRedraw && this.taps.remainingMs === 0) await this.redraw()
     // A hidden page refreshes when its stream opens again.
     if (!document.hidden) this.refreshWhenQuiet(withJitter(this.retryMs))
@@ -151,13 +152,13 @@ export class ItemList extends HTMLElement {
 
   /** Filters and refreshes a page from the service worker, which serves the whole list for the URL of a single shop. */
   async resumeCachedPage(): Promise<void> {
-    const shop = this.home.includes('loja=') ? null : new URLSearchParams(location.search).get('loja')
-    const { filterByShop } = shop === null ? {} : await ItemList.filtering()
+    const shop = this.sourceUrl.includes('loja=') ? null : new URLSearchParams(location.search).get('loja')
+    const { filterByShop } = shop === null ? {} : await ItemList.loadShopFilter()
     if (shop !== null && filterByShop && isCachedPage()) {
-      this.served = filterByShop((document.getElementById('ways')?.outerHTML ?? '') + this.served, shop)
+      this.serverHtml = filterByShop((document.getElementById('ways')?.outerHTML ?? '') + this.serverHtml, shop)
       document
         .getElementById('quick')
-        ?.append(Object.assign(make('input'), { type: 'hidden', name: 'loja', value: shop }))
+        ?.append(Object.assign(createElement('input'), { type: 'hidden', name: 'loja', value: shop }))
       await this.redraw()
     }
     await this.refresh()
@@ -178,50 +179,50 @@ export class ItemList extends HTMLElement {
     const fresh = page.querySelector('item-list')
     if (!fresh) return
     const version = Number(fresh.getAttribute('version'))
-    const entries = this.findShown({ ...this.copy, version })
-    this.applied = new Set(entries.map(({ key }) => key))
+    const entries = this.findEntriesToShow({ ...this.copy, version })
+    this.appliedKeys = new Set(entries.map(({ key }) => key))
     this.needsRedraw = false
-    showEntries(fresh, entries)
-    markWaiting(fresh, entries)
-    if (this.isOffline) fillBasket(fresh, entries)
+    applyEntriesToList(fresh, entries)
+    markWaitingRows(fresh, entries)
+    if (this.isOffline) moveTickedToBasket(fresh, entries)
 
     const isNewer = version > this.version
-    const before = isNewer && this.heardVersion > this.ownVersion ? seenOn(this) : undefined
+    const before = isNewer && this.notifiedVersion > this.ownVersion ? snapshotItems(this) : undefined
     const focused = this.contains(document.activeElement) ? (document.activeElement as HTMLElement) : null
-    const putBack = holdRows(this)
+    const restoreScroll = captureScrollAnchor(this)
     if (morph) morph(this, fresh)
     else this.replaceChildren(...Array.from(fresh.childNodes))
     this.panel.update()
     for (const box of this.querySelectorAll<HTMLInputElement>('input[name="done"]'))
       box.checked = box.hasAttribute('checked')
-    keepFocus(this, focused)
-    putBack()
+    restoreRowFocus(this, focused)
+    restoreScroll()
     for (const name of ['list', 'version', 'src']) this.setAttribute(name, fresh.getAttribute(name) ?? '')
-    if (before) this.tellOthers(before)
-    showSurroundings(page)
+    if (before) this.announceRemoteChanges(before)
+    updateListHeader(page)
     this.dispatchEvent(new CustomEvent('items-changed', { bubbles: true }))
   }
 
   /** Announces other people's changes to screen readers, and notes whether rows moved. */
-  private tellOthers(before: ReturnType<typeof seenOn>): void {
-    const after = seenOn(this)
-    setText(document.getElementById('others'), describeChange(before, after))
-    if ([...before.keys()].join() !== [...after.keys()].join()) this.taps.noteMovement()
+  private announceRemoteChanges(before: ReturnType<typeof snapshotItems>): void {
+    const after = snapshotItems(this)
+    setText(document.getElementById('others'), describeRemoteChanges(before, after))
+    if ([...before.keys()].join() !== [...after.keys()].join()) this.taps.recordMovement()
   }
 
   /** Changes what stands above the rows, which stay where they are. */
-  keepPlace(change: () => void): void {
+  withStableScroll(change: () => void): void {
     const { top } = this.getBoundingClientRect()
-    const putBack = holdRows(this)
+    const restoreScroll = captureScrollAnchor(this)
     change()
-    putBack()
+    restoreScroll()
     // Movement while the page is loading blocks no taps.
-    if (this.getBoundingClientRect().top !== top && document.readyState === 'complete') this.taps.noteMovement()
+    if (this.getBoundingClientRect().top !== top && document.readyState === 'complete') this.taps.recordMovement()
   }
 
   /** Records the version of this page's own change, so that its live update is ignored. */
-  noteOwn(entry: Entry): void {
-    this.ownVersion = versionOf(entry) ?? this.ownVersion
+  recordOwnChange(entry: OutboxEntry): void {
+    this.ownVersion = getChangeVersion(entry) ?? this.ownVersion
   }
 
   /** Whether the rows have to do without the server for now. */
@@ -230,27 +231,27 @@ export class ItemList extends HTMLElement {
   }
 
   /** 0 for a first list, until something is written on it. */
-  get number(): number {
+  get listId(): number {
     return Number(this.getAttribute('list'))
   }
 
   /** The account and the list for new outbox entries. */
-  get origin(): Pick<Entry, 'account' | 'list'> {
-    return { account: accountOfPage(), list: this.path }
+  get entryTarget(): Pick<OutboxEntry, 'account' | 'list'> {
+    return { account: getPageAccountId(), list: this.path }
   }
 
   /** Unlike `/carrinho`, this stays the same list when it is handed over. */
   private get path(): string {
-    return this.number > 0 ? `/listas/${this.number}` : this.base
+    return this.listId > 0 ? `/listas/${this.listId}` : this.basePath
   }
 
   private get copy(): ListCopy {
-    return { paths: [this.base, this.path], version: this.version, requestedAt: this.requestedAt }
+    return { paths: [this.basePath, this.path], version: this.version, requestedAt: this.requestedAt }
   }
 
   /** An addition is shown early only if it has to be, as the server may read or merge it differently. */
-  private findShown(copy: ListCopy): Entry[] {
-    return findMissing(outbox.entries, copy).filter(
+  private findEntriesToShow(copy: ListCopy): OutboxEntry[] {
+    return findEntriesMissingFromCopy(outbox.entries, copy).filter(
       ({ action, hasWaited }) => action !== '' || hasWaited || this.isOffline
     )
   }
@@ -259,11 +260,11 @@ export class ItemList extends HTMLElement {
     return Number(this.getAttribute('version'))
   }
 
-  private get base(): string {
+  private get basePath(): string {
     return this.getAttribute('base') ?? ''
   }
 
-  private get home(): string {
+  private get sourceUrl(): string {
     return this.getAttribute('src') ?? ''
   }
 
@@ -276,41 +277,41 @@ export class ItemList extends HTMLElement {
   }
 
   private onClick(event: MouseEvent): void {
-    const row = rowOf(event.target)
+    const row = findClosestRow(event.target)
     const button = (event.target as Element).closest<HTMLButtonElement>('button')
     if (!button) return
     event.preventDefault()
     this.taps.pause()
-    if (row && button === amountIn(row)) this.panel.toggle(row)
-    else if (button.classList.contains('clear')) void this.changes.clear(button)
+    if (row && button === findAmountButton(row)) this.panel.toggle(row)
+    else if (button.classList.contains('clear')) void this.changes.clearBasket(button)
   }
 
   /** Applies the outbox entries that are not shown yet, including those of other tabs. */
   readonly showOutbox = (): void => {
     const { copy } = this
-    const entries = this.findShown(copy)
-    const news = entries.filter(({ key }) => !this.applied.has(key))
-    for (const { key } of news) this.applied.add(key)
-    showEntries(this, news)
-    markWaiting(this, entries)
+    const entries = this.findEntriesToShow(copy)
+    const unapplied = entries.filter(({ key }) => !this.appliedKeys.has(key))
+    for (const { key } of unapplied) this.appliedKeys.add(key)
+    applyEntriesToList(this, unapplied)
+    markWaitingRows(this, entries)
     const pendingKeys = new Set(
-      outbox.entries.filter(entry => isPending(entry) && copy.paths.includes(entry.list)).map(({ key }) => key)
+      outbox.entries.filter(entry => isPendingEntry(entry) && copy.paths.includes(entry.list)).map(({ key }) => key)
     )
     // A receipt only approximates the server's page, and no live update follows one that changed nothing.
-    const hasSettled = !news.every(isPending) || [...this.pendingKeys].some(key => !pendingKeys.has(key))
-    this.needsRedraw ||= hasSettled || news.length > 0
-    if (hasSettled || (news.length > 0 && this.isOffline)) this.refreshWhenQuiet()
+    const hasSettled = !unapplied.every(isPendingEntry) || [...this.pendingKeys].some(key => !pendingKeys.has(key))
+    this.needsRedraw ||= hasSettled || unapplied.length > 0
+    if (hasSettled || (unapplied.length > 0 && this.isOffline)) this.refreshWhenQuiet()
     this.pendingKeys = pendingKeys
   }
 
   /** Rebuilds the rows from the server's latest HTML and the outbox, without a request. */
   async redraw(): Promise<void> {
-    const morph = await this.morph()
-    this.show(parsePage(this.served), morph)
+    const morph = await this.getMorph()
+    this.show(parseHtmlPage(this.serverHtml), morph)
   }
 
-  private morph() {
-    return Promise.race([ItemList.morphing(), sleep(MORPH_TIMEOUT_MS).then(() => undefined)])
+  private getMorph() {
+    return Promise.race([ItemList.loadMorph(), sleep(MORPH_TIMEOUT_MS).then(() => undefined)])
   }
 }
 

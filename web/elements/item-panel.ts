@@ -1,11 +1,11 @@
-import { stepOf } from '../../src/lists/items/quantity.ts'
-import { isNew } from '../outbox/entry.ts'
-import { get } from '../shared/dom.ts'
-import { amountIn, readAmount, rowOf, typeIn } from './item-rows.ts'
+import { getQuantityStep } from '../../src/lists/items/quantity.ts'
+import { isTemporaryId } from '../outbox/entry.ts'
+import { queryRequired } from '../shared/dom.ts'
+import { findAmountButton, findClosestRow, readItemName, readRowAmount } from './item-rows.ts'
 
-interface Acts {
+interface ItemActions {
   /** Adds so many thousandths, or takes them away. */
-  step(id: string, delta: number): void
+  adjustQuantity(id: string, delta: number): void
   remove(id: string): void
   /** Opens the offline editor. False if the link to the item's page should be followed instead. */
   edit(id: string, panel: Element): boolean
@@ -17,40 +17,40 @@ interface Acts {
  */
 export class ItemPanel {
   private readonly list: Element
-  private readonly acts: Acts
+  private readonly actions: ItemActions
   private panel?: HTMLElement
 
-  constructor(list: Element, acts: Acts) {
+  constructor(list: Element, actions: ItemActions) {
     this.list = list
-    this.acts = acts
+    this.actions = actions
   }
 
   connect(): void {
-    for (const gone of ['click', 'focusin']) document.addEventListener(gone, this.onElsewhere, true)
+    for (const eventType of ['click', 'focusin']) document.addEventListener(eventType, this.onOutsideEvent, true)
     document.addEventListener('keydown', this.onKey)
   }
 
   /** Opens the panel under a row, or closes it if it is open there. */
   toggle(row: Element): void {
-    const wasHere = this.row === row
+    const wasOpenHere = this.row === row
     this.close()
     const template = this.list.querySelector<HTMLTemplateElement>('template')
-    if (wasHere || !template) return
+    if (wasOpenHere || !template) return
     const panel = document.importNode(template.content, true).firstElementChild as HTMLElement
     const id = row.getAttribute('data-item') ?? ''
-    panel.setAttribute('aria-label', typeIn(row))
-    const link = get<HTMLAnchorElement>(panel, 'a')
+    panel.setAttribute('aria-label', readItemName(row))
+    const link = queryRequired<HTMLAnchorElement>(panel, 'a')
     // An unsent item has no page yet.
-    if (isNew(id)) link.remove()
+    if (isTemporaryId(id)) link.remove()
     else link.href += id
     link.addEventListener('click', event => {
-      if (this.acts.edit(id, panel)) event.preventDefault()
+      if (this.actions.edit(id, panel)) event.preventDefault()
     })
     panel.addEventListener('click', ({ target }) => {
       const button = (target as Element).closest('button')
       if (!button || button.closest('.editor')) return
-      if (button.classList.contains('bad')) this.acts.remove(id)
-      else this.acts.step(id, Number(button.value) * stepOf(readAmount(row).unit))
+      if (button.classList.contains('bad')) this.actions.remove(id)
+      else this.actions.adjustQuantity(id, Number(button.value) * getQuantityStep(readRowAmount(row).unit))
       this.update()
     })
     row.append(panel)
@@ -67,16 +67,16 @@ export class ItemPanel {
       return
     }
     if (panel.querySelector('.editor')) return
-    const { thousandths, unit } = readAmount(row)
-    const amount = amountIn(row)
+    const { thousandths, unit } = readRowAmount(row)
+    const amount = findAmountButton(row)
     amount?.setAttribute('aria-expanded', 'true')
     // A row does not show a quantity of 1 without a unit.
-    get(panel, '.n').textContent = amount?.classList.contains('n') ? amount.textContent : '1'
-    get(panel, 'button').setAttribute('aria-disabled', String(thousandths <= stepOf(unit)))
+    queryRequired(panel, '.n').textContent = amount?.classList.contains('n') ? amount.textContent : '1'
+    queryRequired(panel, 'button').setAttribute('aria-disabled', String(thousandths <= getQuantityStep(unit)))
   }
 
   close(): void {
-    amountIn(this.row)?.removeAttribute('aria-expanded')
+    findAmountButton(this.row)?.removeAttribute('aria-expanded')
     this.panel?.remove()
     this.panel = undefined
   }
@@ -86,18 +86,18 @@ export class ItemPanel {
   }
 
   private get row(): Element | null {
-    return rowOf(this.panel ?? null)
+    return findClosestRow(this.panel ?? null)
   }
 
   /** A click or focus elsewhere closes the panel, except on the toast: it stays open for an Undo. */
-  private readonly onElsewhere = ({ target }: Event): void => {
-    const here = [this.panel, amountIn(this.row), document.querySelector('toast-region')]
-    if (!here.some(place => place?.contains(target as Node))) this.close()
+  private readonly onOutsideEvent = ({ target }: Event): void => {
+    const ownElements = [this.panel, findAmountButton(this.row), document.querySelector('toast-region')]
+    if (!ownElements.some(element => element?.contains(target as Node))) this.close()
   }
 
   private readonly onKey = (event: KeyboardEvent): void => {
     if (event.key !== 'Escape' || !this.panel) return
-    const button = amountIn(this.row)
+    const button = findAmountButton(this.row)
     this.close()
     button?.focus()
   }

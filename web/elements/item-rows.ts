@@ -1,85 +1,91 @@
 // Reads and changes the rows that views/partials/rows.njk renders.
 
-import { amountBeside } from '../../src/lists/items/quantity.ts'
+import { formatAmountLabel } from '../../src/lists/items/quantity.ts'
 import { parseAmount } from '../outbox/effects.ts'
 import type { RowChange } from '../outbox/entry.ts'
-import { make } from '../shared/dom.ts'
-import { languageCode, say } from '../shared/texts.ts'
+import { createElement } from '../shared/dom.ts'
+import { getPageLanguage, t } from '../shared/texts.ts'
 
 /** What may be bought in several shops has a row in each. */
-export const rowsOf = (list: ParentNode, id: string): Element[] =>
+export const findItemRows = (list: ParentNode, id: string): Element[] =>
   Array.from(list.querySelectorAll(`[data-item="${id}"]`))
 
-export const rowOf = (target: EventTarget | null): Element | null => (target as Element | null)?.closest('li') ?? null
+export const findClosestRow = (target: EventTarget | null): Element | null =>
+  (target as Element | null)?.closest('li') ?? null
 
-export const typeIn = (row: Element | undefined): string => row?.querySelector('.i')?.textContent ?? ''
+export const readItemName = (row: Element | undefined): string => row?.querySelector('.i')?.textContent ?? ''
 
-export const boxIn = (row: Element | null | undefined): HTMLInputElement | null =>
+export const findCheckbox = (row: Element | null | undefined): HTMLInputElement | null =>
   row?.querySelector<HTMLInputElement>('input[name="done"]') ?? null
 
 /** The button with the quantity. */
-export const amountIn = (row: Element | null | undefined): HTMLButtonElement | null =>
+export const findAmountButton = (row: Element | null | undefined): HTMLButtonElement | null =>
   row?.querySelector<HTMLButtonElement>('button[name="artigo"]') ?? null
 
-export const readAmount = (row: Element | undefined): { thousandths: number; unit: string } =>
-  parseAmount(amountIn(row)?.textContent ?? '')
+export const readRowAmount = (row: Element | undefined): { thousandths: number; unit: string } =>
+  parseAmount(findAmountButton(row)?.textContent ?? '')
 
 /** All that is needed to show a row again. */
-export const readRow = (row: Element | undefined, id: string): Required<RowChange> => ({
+export const readRowState = (row: Element | undefined, id: string): Required<RowChange> => ({
   id,
-  name: typeIn(row),
-  ...readAmount(row),
-  isTicked: boxIn(row)?.checked ?? false,
+  name: readItemName(row),
+  ...readRowAmount(row),
+  isTicked: findCheckbox(row)?.checked ?? false,
   isRemoved: false
 })
 
-export function showAmount(row: Element, thousandths: number, unit = readAmount(row).unit): void {
-  const amount = amountBeside(thousandths, unit, languageCode())
-  const label = amount ? `${typeIn(row)}, ${amount}` : typeIn(row)
-  const button = amountIn(row)
+export function setRowAmount(row: Element, thousandths: number, unit = readRowAmount(row).unit): void {
+  const amount = formatAmountLabel(thousandths, unit, getPageLanguage())
+  const label = amount ? `${readItemName(row)}, ${amount}` : readItemName(row)
+  const button = findAmountButton(row)
   if (!button) return
   button.textContent = amount || '…'
   button.classList.toggle('n', amount !== '')
-  button.setAttribute('aria-label', `${say('list.edit')} ${label}`)
-  boxIn(row)?.setAttribute('aria-label', label)
+  button.setAttribute('aria-label', `${t('list.edit')} ${label}`)
+  findCheckbox(row)?.setAttribute('aria-label', label)
 }
 
-export function setDeleted(row: Element, isDeleted: boolean): void {
+export function setRowDeleted(row: Element, isDeleted: boolean): void {
   row.classList.toggle('going', isDeleted)
-  for (const control of [boxIn(row), amountIn(row)]) {
+  for (const control of [findCheckbox(row), findAmountButton(row)]) {
     if (isDeleted) control?.setAttribute('aria-disabled', 'true')
     else control?.removeAttribute('aria-disabled')
   }
 }
 
 /** The next row's checkbox, or the previous row's at the end of the list. */
-export function nextBox(row: Element): HTMLInputElement | null {
+export function findNextCheckbox(row: Element): HTMLInputElement | null {
   const rows = Array.from(row.closest('item-list')?.querySelectorAll('li:not(.going)') ?? [])
   const next = rows.find(other => row.compareDocumentPosition(other) & Node.DOCUMENT_POSITION_FOLLOWING)
-  return boxIn(next ?? rows[rows.length - 1])
+  return findCheckbox(next ?? rows[rows.length - 1])
 }
 
 /** An empty row with the markup of views/partials/rows.njk. */
-export function newRow(id: string): HTMLLIElement {
-  const row = make('li')
+export function createItemRow(id: string): HTMLLIElement {
+  const row = createElement('li')
   row.setAttribute('data-item', id)
   row.id = `i-${id}`
-  const label = make('label')
-  const box = Object.assign(make('input'), { type: 'checkbox', name: 'done', value: id, autocomplete: 'off' })
-  label.append(box, make('span', 'i'))
-  const button = Object.assign(make('button'), { name: 'artigo', value: id })
+  const label = createElement('label')
+  const box = Object.assign(createElement('input'), { type: 'checkbox', name: 'done', value: id, autocomplete: 'off' })
+  label.append(box, createElement('span', 'i'))
+  const button = Object.assign(createElement('button'), { name: 'artigo', value: id })
   row.append(label, button)
   return row
 }
 
 /** The element to focus when the focused one is gone. */
-export const firstIn = (list: Element): HTMLElement | null => list.querySelector<HTMLElement>('#empty, li input')
+export const findFallbackFocus = (list: Element): HTMLElement | null =>
+  list.querySelector<HTMLElement>('#empty, li input')
 
 /** Moved rows lose the focus in some browsers. */
-export function keepFocus(list: Element, focused: HTMLElement | null): void {
+export function restoreRowFocus(list: Element, focused: HTMLElement | null): void {
   if (!focused || document.activeElement === focused) return
-  const id = rowOf(focused)?.id
+  const id = findClosestRow(focused)?.id
   const row = id ? list.querySelector(`#${id}`) : null
-  const same = focused.isConnected ? focused : focused.localName === 'button' ? amountIn(row) : boxIn(row)
-  ;(same ?? firstIn(list))?.focus({ preventScroll: true })
+  const replacement = focused.isConnected
+    ? focused
+    : focused.localName === 'button'
+      ? findAmountButton(row)
+      : findCheckbox(row)
+  ;(replacement ?? findFallbackFocus(list))?.focus({ preventScroll: true })
 }

@@ -1,6 +1,6 @@
-import { accountOfPage } from '../shared/account.ts'
-import { parsePage } from '../shared/dom.ts'
-import { isOurPage, isSignedOut, requestSite } from '../shared/request.ts'
+import { getPageAccountId } from '../shared/account.ts'
+import { parseHtmlPage } from '../shared/dom.ts'
+import { fetchFromApp, isAppPage, isSignedOutResponse } from '../shared/request.ts'
 
 const TIMEOUT_MS = 10_000
 
@@ -18,19 +18,19 @@ export type FetchedList =
 
 const isWritable = (page: Document): boolean => page.querySelector('add-item') !== null
 
-const scriptOf = (page: Document): string | null | undefined =>
+const getScriptUrl = (page: Document): string | null | undefined =>
   page.querySelector('script[type="module"]')?.getAttribute('src')
 
 /** Fetches a list's page, and compares it with the open one. */
 export async function fetchListPage(url: string): Promise<FetchedList> {
   const requestedAt = Date.now()
-  const response = await requestSite(url, { headers: { accept: 'text/html' }, timeoutMs: TIMEOUT_MS })
-  if (!response || !isOurPage(response)) return { state: 'unavailable' }
-  if (isSignedOut(response)) return { state: 'signedOut' }
-  const page = parsePage(response.text)
+  const response = await fetchFromApp(url, { headers: { accept: 'text/html' }, timeoutMs: TIMEOUT_MS })
+  if (!response || !isAppPage(response)) return { state: 'unavailable' }
+  if (isSignedOutResponse(response)) return { state: 'signedOut' }
+  const page = parseHtmlPage(response.text)
   const list = response.ok ? page.querySelector('item-list') : null
   if (!list && response.status !== 404) return { state: 'unavailable' }
-  if (page.body.dataset.user !== accountOfPage()) return { state: 'otherAccount' }
+  if (page.body.dataset.user !== getPageAccountId()) return { state: 'otherAccount' }
   if (!list) return { state: 'gone' }
   return {
     state: 'found',
@@ -38,15 +38,15 @@ export async function fetchListPage(url: string): Promise<FetchedList> {
     page,
     requestedAt,
     listId: Number(list.getAttribute('list')),
-    isOtherRelease: scriptOf(page) !== scriptOf(document),
+    isOtherRelease: getScriptUrl(page) !== getScriptUrl(document),
     isOtherRole: isWritable(page) !== isWritable(document)
   }
 }
 
 /** Copies what a list's page has outside its rows: the name, and the links to its shops. */
-export function showSurroundings(page: Document): void {
+export function updateListHeader(page: Document): void {
   for (const selector of ['#ways', '.bar h1']) {
-    const [part, freshPart] = [document, page].map(it => it.querySelector(selector))
+    const [part, freshPart] = [document, page].map(source => source.querySelector(selector))
     if (part && freshPart && part.outerHTML !== freshPart.outerHTML) part.replaceWith(freshPart)
   }
   if (page.title) document.title = page.title

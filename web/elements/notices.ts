@@ -1,16 +1,16 @@
 // The notices above a list (`#questions`). Each stays until its cause is gone or the user has dealt with it.
 
-import { type Entry, isPending } from '../outbox/entry.ts'
-import { goToLogin, onOutboxChange, outbox, store } from '../outbox/page-outbox.ts'
-import { isHeld, isStuck } from '../outbox/schedule.ts'
+import { isPendingEntry, type OutboxEntry } from '../outbox/entry.ts'
+import { entryStore, goToLogin, onOutboxChange, outbox } from '../outbox/page-outbox.ts'
+import { isHeldForConfirmation, isStuckEntry } from '../outbox/schedule.ts'
 import { isSharedComputer } from '../shared/account.ts'
-import { get, make, makeButton } from '../shared/dom.ts'
+import { createElement, createPlainButton, queryRequired } from '../shared/dom.ts'
 import type { SiteState } from '../shared/probe.ts'
-import { languageOfPage, say } from '../shared/texts.ts'
-import type { Offer } from './list-actions.ts'
+import { getPageLocale, t } from '../shared/texts.ts'
+import type { FollowUpAction } from './list-actions.ts'
 
 /** With so many notices, one button dismisses them all. */
-const MANY_NOTICES = 3
+const DISMISS_ALL_THRESHOLD = 3
 
 type Control = HTMLElement | false | undefined
 
@@ -20,78 +20,79 @@ let shownHtml = ''
 function createLine(
   className: string,
   text: string,
-  entries: readonly Entry[] = [],
+  entries: readonly OutboxEntry[] = [],
   ...controls: Control[]
 ): HTMLElement {
-  const line = make('p', className)
-  line.append(make('span', '', text))
+  const line = createElement('p', className)
+  line.append(createElement('span', '', text))
   if (entries.length > 0) line.dataset.keys = entries.map(({ key }) => key).join(' ')
   for (const control of controls) if (control) line.append(' ', control)
   return line
 }
 
-const button = (text: string, onClick: () => unknown): HTMLElement => makeButton('second', text, onClick)
-const link = (text: string, href: string): HTMLElement => Object.assign(make('a', 'button second', text), { href })
+const createButton = (text: string, onClick: () => unknown): HTMLElement => createPlainButton('second', text, onClick)
+const createLink = (text: string, href: string): HTMLElement =>
+  Object.assign(createElement('a', 'button second', text), { href })
 
-function describePage(): HTMLElement[] {
+function createPageNotices(): HTMLElement[] {
   const lines: HTMLElement[] = []
   const { saved } = document.body.dataset
   if (saved) {
-    const time = new Date(Number(saved)).toLocaleString(languageOfPage(), { dateStyle: 'short', timeStyle: 'short' })
-    lines.push(createLine('hint', say('list.js.savedAt', { time })))
+    const time = new Date(Number(saved)).toLocaleString(getPageLocale(), { dateStyle: 'short', timeStyle: 'short' })
+    lines.push(createLine('hint', t('list.js.savedAt', { time })))
   }
   if (siteState === 'signedOut') {
-    const login = link(say('nav.login'), '/login')
+    const login = createLink(t('nav.login'), '/login')
     login.addEventListener('click', event => {
       event.preventDefault()
       goToLogin()
     })
-    lines.push(createLine('wrong', say('list.js.signedOut'), [], login))
+    lines.push(createLine('wrong', t('list.js.signedOut'), [], login))
   }
   if (siteState === 'intercepted' || outbox.isIntercepted) {
     lines.push(
       createLine(
         'wrong',
-        say('list.js.intercepted'),
+        t('list.js.intercepted'),
         [],
-        button(say('list.js.reload'), () => location.reload())
+        createButton(t('list.js.reload'), () => location.reload())
       )
     )
   }
   // On a shared computer every change is volatile, which matters only when one has to wait.
-  const isAtRisk = (entry: Entry) => !isSharedComputer() || (isPending(entry) && entry.hasWaited)
-  if (store.volatile.some(isAtRisk)) lines.push(createLine('wrong', say('list.js.notLasting')))
+  const isAtRisk = (entry: OutboxEntry) => !isSharedComputer() || (isPendingEntry(entry) && entry.hasWaited)
+  if (entryStore.volatile.some(isAtRisk)) lines.push(createLine('wrong', t('list.js.notLasting')))
   if (outbox.isPaused) {
     const { pending } = outbox
-    const resume = pending.length > 0 && button(say('list.js.sendAnyway'), () => outbox.resume())
-    lines.push(createLine('hint', say('list.js.unreadable'), pending, resume))
+    const resume = pending.length > 0 && createButton(t('list.js.sendAnyway'), () => outbox.resume())
+    lines.push(createLine('hint', t('list.js.unreadable'), pending, resume))
   }
   return lines
 }
 
-function describePending(): HTMLElement[] {
-  const held = outbox.pending.filter(isHeld)
-  const stuck = outbox.pending.filter(entry => isStuck(entry) && !isHeld(entry))
-  const decide = (text: string, entries: readonly Entry[], yes: string, no: string) =>
+function createPendingNotices(): HTMLElement[] {
+  const held = outbox.pending.filter(isHeldForConfirmation)
+  const stuck = outbox.pending.filter(entry => isStuckEntry(entry) && !isHeldForConfirmation(entry))
+  const createChoice = (text: string, entries: readonly OutboxEntry[], retryLabel: string, discardLabel: string) =>
     createLine(
       '',
       text,
       entries,
-      button(yes, () => outbox.retry(entries)),
-      button(no, () => outbox.discard(entries))
+      createButton(retryLabel, () => outbox.retry(entries)),
+      createButton(discardLabel, () => outbox.discard(entries))
     )
   const lines = stuck.map(entry => {
-    const text = say('list.js.stuck', { type: entry.name, reason: entry.failures?.reason || say('list.js.blocked') })
-    return decide(text, [entry], say('list.js.retry'), say('list.js.discard'))
+    const text = t('list.js.stuck', { type: entry.name, reason: entry.failures?.reason || t('list.js.blocked') })
+    return createChoice(text, [entry], t('list.js.retry'), t('list.js.discard'))
   })
   if (held.length === 0) return lines
   return [
-    decide(say('list.js.old', { count: held.length }), held, say('list.js.send'), say('list.js.forget')),
+    createChoice(t('list.js.old', { count: held.length }), held, t('list.js.send'), t('list.js.forget')),
     ...lines
   ]
 }
 
-function describeRefused(entry: Entry): HTMLElement {
+function createRejectionNotice(entry: OutboxEntry): HTMLElement {
   const { name, action, fields, list, refusal, outcome } = entry
   const changes = document.querySelector('item-list')?.changes
   const field = document.querySelector<HTMLTextAreaElement>('#quick textarea')
@@ -101,71 +102,72 @@ function describeRefused(entry: Entry): HTMLElement {
     error,
     rows
   } = (outcome?.json ?? {}) as {
-    action?: Offer
+    action?: FollowUpAction
     removedBy?: number
     error?: string
     rows?: { name: string; outcome: string }[]
   }
   /** The new entry is stored before this one is dismissed. A second press does nothing. */
-  const resolve = (text: string, act: () => unknown) => {
-    const control = button(text, () => {
+  const createResolveButton = (text: string, onResolve: () => unknown) => {
+    const control = createButton(text, () => {
       control.remove()
-      act()
+      onResolve()
       void outbox.discard([entry])
     })
     return control
   }
-  const dismiss = (text: string) => button(text, () => outbox.discard([entry]))
+  const createDismissButton = (text: string) => createButton(text, () => outbox.discard([entry]))
 
   if (outcome?.isAccepted && (action === '' || action === 'mais')) {
     const itemName = rows?.find(row => row.outcome === 'present')?.name ?? name
-    const accept = offer && changes && resolve(offer.text, () => changes.acceptOffer(entry, offer, itemName))
-    return createLine('wrong', refusal ?? '', [entry], accept, dismiss(say('pending.leave')))
+    const accept =
+      offer && changes && createResolveButton(offer.text, () => changes.runFollowUp(entry, offer, itemName))
+    return createLine('wrong', refusal ?? '', [entry], accept, createDismissButton(t('pending.leave')))
   }
   const rewrite = (input: HTMLTextAreaElement) => {
     input.value = [input.value, fields.entry].filter(Boolean).join('\n')
     input.focus()
   }
-  const reason = refusal || say(outcome?.isAccepted ? 'list.js.partlyCleared' : 'list.js.noItem')
+  const reason = refusal || t(outcome?.isAccepted ? 'list.js.partlyCleared' : 'list.js.noItem')
   // The item's page shows both values, and asks which is to be.
   const isEditable = /^artigo\/\d+$/.test(action) && (!outcome || error === 'conflict' || error === 'invalid')
   return createLine(
     'wrong',
-    say('list.js.refused', { type: name, reason }),
+    t('list.js.refused', { type: name, reason }),
     [entry],
-    isEditable && link(say('list.edit'), `${list}/${action}?${new URLSearchParams(fields)}`),
-    action === '' && field !== null && resolve(say('list.js.rewrite'), () => rewrite(field)),
-    removedBy !== undefined && changes && resolve(say('undo.button'), () => changes.undo(entry, removedBy)),
-    dismiss(say('list.js.forget'))
+    isEditable && createLink(t('list.edit'), `${list}/${action}?${new URLSearchParams(fields)}`),
+    action === '' && field !== null && createResolveButton(t('list.js.rewrite'), () => rewrite(field)),
+    removedBy !== undefined && changes && createResolveButton(t('undo.button'), () => changes.undo(entry, removedBy)),
+    createDismissButton(t('list.js.forget'))
   )
 }
 
 function showNotices(): void {
-  const refused = outbox.entries.filter(({ refusal }) => refusal !== undefined)
-  const lines = [...describePage(), ...describePending(), ...refused.map(describeRefused)]
-  if (refused.length >= MANY_NOTICES) {
+  const rejected = outbox.entries.filter(({ refusal }) => refusal !== undefined)
+  const lines = [...createPageNotices(), ...createPendingNotices(), ...rejected.map(createRejectionNotice)]
+  if (rejected.length >= DISMISS_ALL_THRESHOLD) {
     lines.push(
       createLine(
         '',
         '',
-        refused,
-        button(say('list.js.forgetAll'), () => outbox.discard(refused))
+        rejected,
+        createButton(t('list.js.forgetAll'), () => outbox.discard(rejected))
       )
     )
   }
   const html = lines.map(line => line.outerHTML).join('')
   if (html === shownHtml) return
   shownHtml = html
-  const area = get(document, '#questions')
+  const area = queryRequired(document, '#questions')
   const hadFocus = area.contains(document.activeElement)
   const replace = () => area.replaceChildren(...lines)
   const list = document.querySelector('item-list')
-  if (list?.keepPlace) list.keepPlace(replace)
+  if (list?.withStableScroll) list.withStableScroll(replace)
   else replace()
   if (hadFocus) document.querySelector<HTMLElement>('#questions button, #list li input')?.focus({ preventScroll: true })
 }
 
-export function reportSiteState(state: SiteState): void {
+export function showSiteStateNotice(state: SiteState): void {
   siteState = state
   showNotices()
 }

@@ -1,70 +1,79 @@
 // Optimistic updates: applies outbox entries to a list's HTML until the server's page includes them.
 
-import { type Effect, effectsOf } from '../outbox/effects.ts'
-import { type Entry, isNew, isPending, itemsOf, versionOf } from '../outbox/entry.ts'
-import { make, setText } from '../shared/dom.ts'
-import { say } from '../shared/texts.ts'
-import { boxIn, newRow, readAmount, rowsOf, setDeleted, showAmount } from './item-rows.ts'
+import { getRowEffects, type RowEffect } from '../outbox/effects.ts'
+import {
+  getAffectedItemIds,
+  getChangeVersion,
+  isPendingEntry,
+  isTemporaryId,
+  type OutboxEntry
+} from '../outbox/entry.ts'
+import { createElement, setText } from '../shared/dom.ts'
+import { t } from '../shared/texts.ts'
+import { createItemRow, findCheckbox, findItemRows, readRowAmount, setRowAmount, setRowDeleted } from './item-rows.ts'
 
 /** The parent of the list's sections. A reader's are in a disabled fieldset. */
-const containerOf = (list: ParentNode): ParentNode =>
+const getSectionContainer = (list: ParentNode): ParentNode =>
   list.querySelector('section')?.parentElement ?? list.querySelector('#items') ?? list
 
 /** Rows that the server's page lacks go into a section at the top, until a server sorts them by shop. */
 function insertRow(list: ParentNode, id: string): Element {
-  const [className, heading] = isNew(id)
+  const [className, heading] = isTemporaryId(id)
     ? (['unsent', 'list.js.unsent'] as const)
     : (['latest', 'list.js.latest'] as const)
-  const container = containerOf(list)
+  const container = getSectionContainer(list)
   if (!container.querySelector(`.${className}`)) {
-    const section = make('section', className)
-    const items = make('ul', 'items')
+    const section = createElement('section', className)
+    const items = createElement('ul', 'items')
     items.setAttribute('role', 'list')
     items.setAttribute('translate', 'no')
-    section.append(make('h2', 'shop', say(heading)), items)
+    section.append(createElement('h2', 'shop', t(heading)), items)
     container.querySelector('#empty')?.remove()
     container.insertBefore(section, container.querySelector('section'))
   }
-  const row = newRow(id)
+  const row = createItemRow(id)
   container.querySelector(`.${className} ul`)?.prepend(row)
   return row
 }
 
-function applyEffect(list: ParentNode, entry: Entry, effect: Effect): void {
+function applyEffect(list: ParentNode, entry: OutboxEntry, effect: RowEffect): void {
   const { id, name, thousandths, unit, delta, isTicked, isRemoved } = effect
-  const found = rowsOf(list, id)
+  const found = findItemRows(list, id)
   for (const row of found.length === 0 && isRemoved === false ? [insertRow(list, id)] : found) {
     if (name !== undefined) setText(row.querySelector('.i'), name)
-    if (delta !== undefined) showAmount(row, Math.max(readAmount(row).thousandths + delta, 1))
-    if (thousandths !== undefined) showAmount(row, thousandths, unit)
-    const box = boxIn(row)
+    if (delta !== undefined) setRowAmount(row, Math.max(readRowAmount(row).thousandths + delta, 1))
+    if (thousandths !== undefined) setRowAmount(row, thousandths, unit)
+    const box = findCheckbox(row)
     if (box && isTicked !== undefined) box.checked = box.defaultChecked = isTicked
     if (isRemoved !== undefined) {
-      setDeleted(row, isRemoved)
-      row.classList.toggle('gone', isRemoved && !isPending(entry))
+      setRowDeleted(row, isRemoved)
+      row.classList.toggle('gone', isRemoved && !isPendingEntry(entry))
     }
     // Clearing the basket names the version at which each row was seen, and every change gives it a new one.
-    const version = isPending(entry) ? entry.key : versionOf(entry)
+    const version = isPendingEntry(entry) ? entry.key : getChangeVersion(entry)
     if (version !== undefined) row.setAttribute('data-version', String(version))
   }
 }
 
-export function showEntries(list: ParentNode, entries: readonly Entry[]): void {
+export function applyEntriesToList(list: ParentNode, entries: readonly OutboxEntry[]): void {
   // New rows are inserted at the top, so the last line of an addition goes first.
-  for (const entry of entries) for (const effect of [...effectsOf(entry)].reverse()) applyEffect(list, entry, effect)
+  for (const entry of entries)
+    for (const effect of [...getRowEffects(entry)].reverse()) applyEffect(list, entry, effect)
 }
 
 /** Moves rows that were ticked offline into the basket. */
-export function fillBasket(list: ParentNode, entries: readonly Entry[]): void {
-  const ticked = entries.flatMap(effectsOf).filter(({ isTicked }) => isTicked)
-  const rows = ticked.flatMap(({ id }) => rowsOf(list, id)).filter(row => boxIn(row)?.checked && !row.closest('.done'))
-  const container = containerOf(list)
+export function moveTickedToBasket(list: ParentNode, entries: readonly OutboxEntry[]): void {
+  const ticked = entries.flatMap(getRowEffects).filter(({ isTicked }) => isTicked)
+  const rows = ticked
+    .flatMap(({ id }) => findItemRows(list, id))
+    .filter(row => findCheckbox(row)?.checked && !row.closest('.done'))
+  const container = getSectionContainer(list)
   if (rows.length === 0) return
   if (!container.querySelector('.done')) {
-    const basket = make('section', 'basket')
-    const head = make('div', 'head')
-    head.append(make('h2', 'shop', say('list.basket')), make('button', 'second clear', say('list.clear')))
-    basket.append(head, make('ul', 'items done'))
+    const basket = createElement('section', 'basket')
+    const head = createElement('div', 'head')
+    head.append(createElement('h2', 'shop', t('list.basket')), createElement('button', 'second clear', t('list.clear')))
+    basket.append(head, createElement('ul', 'items done'))
     container.append(basket)
   }
   container.querySelector('.done')?.prepend(...rows)
@@ -72,10 +81,10 @@ export function fillBasket(list: ParentNode, entries: readonly Entry[]): void {
 }
 
 /** Puts an arrow on the rows whose changes are waiting. */
-export function markWaiting(list: ParentNode, entries: readonly Entry[]): void {
-  const waiting = new Set(entries.filter(entry => entry.hasWaited && isPending(entry)).flatMap(itemsOf))
+export function markWaitingRows(list: ParentNode, entries: readonly OutboxEntry[]): void {
+  const waiting = new Set(entries.filter(entry => entry.hasWaited && isPendingEntry(entry)).flatMap(getAffectedItemIds))
   for (const row of Array.from(list.querySelectorAll('[data-item]'))) {
     const id = row.getAttribute('data-item') ?? ''
-    row.classList.toggle('waits', waiting.has(id) || isNew(id))
+    row.classList.toggle('waits', waiting.has(id) || isTemporaryId(id))
   }
 }

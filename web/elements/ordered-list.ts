@@ -1,6 +1,6 @@
 /** Dragging within this many pixels of the window's edge scrolls the page. */
-const edge = 70
-const step = 14
+const SCROLL_EDGE_PX = 70
+const SCROLL_STEP_PX = 14
 
 /** Around a list whose rows have a form that moves them: a grip to drag each by. Its buttons do the same. */
 class OrderedList extends HTMLElement {
@@ -22,13 +22,13 @@ class OrderedList extends HTMLElement {
   private drag(row: HTMLLIElement, start: PointerEvent): void {
     if (!start.isPrimary || start.button !== 0) return
     start.preventDefault()
-    const before = row.nextElementSibling
+    const originalNext = row.nextElementSibling
     row.classList.add('dragged')
 
-    const follow = ({ clientY, pointerId }: PointerEvent) => {
+    const onMove = ({ clientY, pointerId }: PointerEvent) => {
       if (pointerId !== start.pointerId) return
-      if (clientY < edge) scrollBy(0, -step)
-      if (clientY > innerHeight - edge) scrollBy(0, step)
+      if (clientY < SCROLL_EDGE_PX) scrollBy(0, -SCROLL_STEP_PX)
+      if (clientY > innerHeight - SCROLL_EDGE_PX) scrollBy(0, SCROLL_STEP_PX)
       const below = this.rows().find(other => {
         const { top, height } = other.getBoundingClientRect()
         return other !== row && clientY < top + height / 2
@@ -36,19 +36,19 @@ class OrderedList extends HTMLElement {
       const next = below ?? null
       if (row.nextElementSibling !== next) row.parentElement?.insertBefore(row, next)
     }
-    const end = ({ type, pointerId }: PointerEvent) => {
+    const onEnd = ({ type, pointerId }: PointerEvent) => {
       if (pointerId !== start.pointerId) return
-      document.removeEventListener('pointermove', follow)
-      document.removeEventListener('pointerup', end)
-      document.removeEventListener('pointercancel', end)
+      document.removeEventListener('pointermove', onMove)
+      document.removeEventListener('pointerup', onEnd)
+      document.removeEventListener('pointercancel', onEnd)
       row.classList.remove('dragged')
-      if (type === 'pointercancel') row.parentElement?.insertBefore(row, before)
-      else if (row.nextElementSibling !== before) this.send(row)
+      if (type === 'pointercancel') row.parentElement?.insertBefore(row, originalNext)
+      else if (row.nextElementSibling !== originalNext) this.send(row)
     }
     // Not on the grip: a row that changes its place loses what captured the pointer.
-    document.addEventListener('pointermove', follow)
-    document.addEventListener('pointerup', end)
-    document.addEventListener('pointercancel', end)
+    document.addEventListener('pointermove', onMove)
+    document.addEventListener('pointerup', onEnd)
+    document.addEventListener('pointercancel', onEnd)
   }
 
   /** Submits the row's form with its new position. */
@@ -56,9 +56,11 @@ class OrderedList extends HTMLElement {
     const form = row.querySelector('form')
     if (!form) return
     const next = row.nextElementSibling?.querySelector<HTMLInputElement>('input[name="name"]')
-    const where = document.createElement('input')
-    Object.assign(where, next ? { name: 'before', value: next.value } : { name: 'end', value: '1' }, { type: 'hidden' })
-    form.append(where)
+    const positionInput = document.createElement('input')
+    Object.assign(positionInput, next ? { name: 'before', value: next.value } : { name: 'end', value: '1' }, {
+      type: 'hidden'
+    })
+    form.append(positionInput)
     form.submit()
   }
 }

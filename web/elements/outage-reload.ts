@@ -1,17 +1,17 @@
-import { fetchText, isOutage, sleep } from '../shared/request.ts'
+import { fetchText, isOutageResponse, sleep } from '../shared/request.ts'
 
 const TIMEOUT_MS = 10_000
 
 /** On the page of an outage: asks first, so that it stays readable until there is something better to show. */
-class TryAgain extends HTMLElement {
+class OutageReload extends HTMLElement {
   async connectedCallback(): Promise<void> {
-    const everyMs = Number(this.getAttribute('every')) * 1_000
+    const intervalMs = Number(this.getAttribute('every')) * 1_000
     while (this.isConnected) {
-      await sleep(everyMs)
+      await sleep(intervalMs)
       const response = await fetchText(location.href, { headers: { accept: 'text/html' }, timeoutMs: TIMEOUT_MS })
-      if (response && !isOutage(response)) return location.reload()
+      if (response && !isOutageResponse(response)) return location.reload()
     }
   }
 }
 
-customElements.define('try-again', TryAgain)
+customElements.define('try-again', OutageReload)

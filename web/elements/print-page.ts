@@ -1,10 +1,10 @@
-import { makeButton } from '../shared/dom.ts'
-import { say } from '../shared/texts.ts'
+import { createPlainButton } from '../shared/dom.ts'
+import { t } from '../shared/texts.ts'
 
 /** Instead of the hint at the browser's menu: a button. */
 class PrintPage extends HTMLElement {
   connectedCallback(): void {
-    this.replaceChildren(makeButton('screen-only', say('print.js.print'), () => window.print()))
+    this.replaceChildren(createPlainButton('screen-only', t('print.js.print'), () => window.print()))
   }
 }
 

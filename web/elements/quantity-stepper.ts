@@ -1,12 +1,12 @@
 import { isComposing } from '../shared/composing.ts'
-import { makeButton } from '../shared/dom.ts'
+import { createPlainButton } from '../shared/dom.ts'
 
 /** Around the field of a quantity: buttons for thumbs, and the arrow keys, between its limits. */
 class QuantityStepper extends HTMLElement {
   connectedCallback(): void {
     if (this.querySelector('.step')) return
-    this.prepend(this.button(-1, '−'))
-    this.append(this.button(1, '+'))
+    this.prepend(this.createButton(-1, '−'))
+    this.append(this.createButton(1, '+'))
     this.addEventListener('keydown', event => {
       if ((event.key !== 'ArrowUp' && event.key !== 'ArrowDown') || isComposing(event)) return
       event.preventDefault()
@@ -14,22 +14,22 @@ class QuantityStepper extends HTMLElement {
     })
   }
 
-  private step(by: number): void {
+  private step(delta: number): void {
     const input = this.querySelector('input')
     if (!input) return
     // Decimals are kept. Fractions such as `1/2` are left alone.
-    const [, ones, rest = ''] = /^\s*(\d*)([.,]\d*)?\s*$/.exec(input.value) ?? []
-    if (ones === undefined) return
-    const next = Number(ones) + by
-    const value = next + Number(`0${rest.replace(',', '.')}`)
-    if (value > 0 && value <= Number(input.dataset.max)) input.value = next + rest
+    const [, integerPart, fractionPart = ''] = /^\s*(\d*)([.,]\d*)?\s*$/.exec(input.value) ?? []
+    if (integerPart === undefined) return
+    const next = Number(integerPart) + delta
+    const value = next + Number(`0${fractionPart.replace(',', '.')}`)
+    if (value > 0 && value <= Number(input.dataset.max)) input.value = next + fractionPart
   }
 
   /** Not reached by keyboard or screen reader, which have the field itself. */
-  private button(by: number, sign: string): HTMLButtonElement {
-    const button = makeButton('step', sign, () => this.step(by))
+  private createButton(delta: number, sign: string): HTMLButtonElement {
+    const button = createPlainButton('step', sign, () => this.step(delta))
     button.tabIndex = -1
-    button.dataset.step = String(by)
+    button.dataset.step = String(delta)
     button.setAttribute('aria-hidden', 'true')
     return button
   }

@@ -1,18 +1,18 @@
-import { amountBeside, ONE } from '../../src/lists/items/quantity.ts'
-import { knownReading } from '../../src/lists/quick-entry/amount.ts'
-import { type Entries, readEntries } from '../../src/lists/quick-entry/entries.ts'
-import { asEntry } from '../../src/lists/quick-entry/format.ts'
-import type { Entry } from '../../src/lists/quick-entry/line.ts'
-import { fold } from '../../src/shared/text.ts'
-import type { NewRow } from '../outbox/entry.ts'
-import { accountOfPage } from '../shared/account.ts'
-import { get, make, makeButton } from '../shared/dom.ts'
-import { readJson, requestSite } from '../shared/request.ts'
-import { languageCode, say } from '../shared/texts.ts'
+import { formatAmountLabel, QUANTITY_SCALE } from '../../src/lists/items/quantity.ts'
+import { findKnownNameReading } from '../../src/lists/quick-entry/amount.ts'
+import { parseQuickEntryText, type QuickEntryResult } from '../../src/lists/quick-entry/entries.ts'
+import { formatQuickEntry } from '../../src/lists/quick-entry/format.ts'
+import type { ParsedLine } from '../../src/lists/quick-entry/line.ts'
+import { foldText } from '../../src/shared/text.ts'
+import type { EnteredRow } from '../outbox/entry.ts'
+import { getPageAccountId } from '../shared/account.ts'
+import { createElement, createPlainButton, queryRequired } from '../shared/dom.ts'
+import { fetchFromApp, readAppJson } from '../shared/request.ts'
+import { getPageLanguage, t } from '../shared/texts.ts'
 
-const afterMs = 120
-const timeoutMs = 3_000
-const shownSuggestions = 4
+const DEBOUNCE_MS = 120
+const TIMEOUT_MS = 3_000
+const MAX_SUGGESTIONS = 4
 
 interface Suggestion {
   name: string
@@ -26,137 +26,153 @@ class QuickHints extends HTMLElement {
   /** The folded names of suggestions, so that the number in a name like `19 Crimes` is not read as a quantity. */
   private readonly names = new Set<string>()
   private timer?: number
-  private asked = 0
+  private requestId = 0
 
   connectedCallback(): void {
-    this.input.addEventListener('input', this.look)
+    this.input.addEventListener('input', this.onInput)
     document.addEventListener('item-added', this.clear)
-    if (this.input.value) this.look()
+    if (this.input.value) this.onInput()
   }
 
   private get input(): HTMLTextAreaElement {
-    return get(this.closest('form') ?? document, 'textarea')
+    return queryRequired(this.closest('form') ?? document, 'textarea')
   }
 
-  private get hasLines(): boolean {
+  private get isMultiline(): boolean {
     return /\n/.test(this.input.value.trim())
   }
 
-  private read(): Entries {
-    const shops = Array.from(document.querySelectorAll<HTMLElement>('item-list section'), it => it.dataset.shop ?? '')
-    const read = readEntries(this.input.value, { shops })
-    if (!read.ok) return read
-    const onList = Array.from(document.querySelectorAll('item-list .i'), it => fold(it.textContent ?? ''))
+  private parse(): QuickEntryResult {
+    const shops = Array.from(
+      document.querySelectorAll<HTMLElement>('item-list section'),
+      element => element.dataset.shop ?? ''
+    )
+    const parsed = parseQuickEntryText(this.input.value, { shops })
+    if (!parsed.ok) return parsed
+    const onList = Array.from(document.querySelectorAll('item-list .i'), element => foldText(element.textContent ?? ''))
     const names = new Set([...onList, ...Array.from(this.names)])
-    const entries = read.entries.map((entry, index) => {
-      const known = knownReading(read.texts[index] ?? '', entry.name, names)
-      return known ? { ...entry, ...known, said: { ...entry.said, quantity: known.thousandths !== ONE } } : entry
+    const entries = parsed.entries.map((entry, index) => {
+      const known = findKnownNameReading(parsed.texts[index] ?? '', entry.name, names)
+      return known
+        ? { ...entry, ...known, explicit: { ...entry.explicit, quantity: known.thousandths !== QUANTITY_SCALE } }
+        : entry
     })
-    return { ...read, entries }
+    return { ...parsed, entries }
   }
 
   /** What was written, as a list shows it. */
-  get rows(): NewRow[] | undefined {
-    const read = this.read()
-    if (!read.ok) return undefined
-    return read.entries.map(({ name, thousandths, unit }) => ({
+  get rows(): EnteredRow[] | undefined {
+    const parsed = this.parse()
+    if (!parsed.ok) return undefined
+    return parsed.entries.map(({ name, thousandths, unit }) => ({
       type: name,
-      amount: amountBeside(thousandths, unit, languageCode())
+      amount: formatAmountLabel(thousandths, unit, getPageLanguage())
     }))
   }
 
   private readonly clear = (): void => {
-    this.asked += 1
+    this.requestId += 1
     clearTimeout(this.timer)
     this.replaceChildren()
   }
 
-  private readonly look = (): void => {
+  private readonly onInput = (): void => {
     clearTimeout(this.timer)
-    this.asked += 1
-    this.show(this.understood(), Array.from(this.querySelectorAll('.chips')))
-    this.timer = setTimeout(() => void this.suggest(), afterMs)
+    this.requestId += 1
+    this.show(this.renderPreview(), Array.from(this.querySelectorAll('.chips')))
+    this.timer = setTimeout(() => void this.suggest(), DEBOUNCE_MS)
   }
 
-  private show(understood: Element[], suggested: Element[]): void {
-    this.replaceChildren(...understood, ...suggested)
+  private show(preview: Element[], suggestionList: Element[]): void {
+    this.replaceChildren(...preview, ...suggestionList)
   }
 
   /** The parsed text; empty if it is only a name. */
-  private understood(): Element[] {
-    const read = this.read()
-    if (!read.ok) return []
-    const left =
-      read.left.length > 0 ? [make('p', 'understood', say('list.js.left', { texts: read.left.join(' · ') }))] : []
-    if (read.entries.length > 1 && !this.hasLines) {
-      const things = read.entries.map(({ name, thousandths, unit, shop }) => {
-        const amount = amountBeside(thousandths, unit, languageCode())
+  private renderPreview(): Element[] {
+    const parsed = this.parse()
+    if (!parsed.ok) return []
+    const skipped =
+      parsed.ignored.length > 0
+        ? [createElement('p', 'understood', t('list.js.left', { texts: parsed.ignored.join(' · ') }))]
+        : []
+    if (parsed.entries.length > 1 && !this.isMultiline) {
+      const labels = parsed.entries.map(({ name, thousandths, unit, shop }) => {
+        const amount = formatAmountLabel(thousandths, unit, getPageLanguage())
         return [amount, name, shop && `@${shop}`].filter(Boolean).join(' ')
       })
-      const line = make('p', 'understood', things.join(' · '))
+      const line = createElement('p', 'understood', labels.join(' · '))
       line.setAttribute('translate', 'no')
       return [line]
     }
-    if (read.entries.length > 1) {
-      const ticked = read.entries.filter(({ done }) => done).length
-      const lines = say('list.js.lines', { count: read.entries.length })
-      return [make('p', 'understood', ticked > 0 ? `${lines} · ${say('list.basket')}: ${ticked}` : lines), ...left]
+    if (parsed.entries.length > 1) {
+      const ticked = parsed.entries.filter(({ done }) => done).length
+      const lines = t('list.js.lines', { count: parsed.entries.length })
+      return [
+        createElement('p', 'understood', ticked > 0 ? `${lines} · ${t('list.basket')}: ${ticked}` : lines),
+        ...skipped
+      ]
     }
-    const [entry] = read.entries
-    if (!entry || !(entry.said.quantity || entry.said.shop || entry.done)) return left
-    const line = make('p', 'understood')
+    const [entry] = parsed.entries
+    if (!entry || !(entry.explicit.quantity || entry.explicit.shop || entry.done)) return skipped
+    const line = createElement('p', 'understood')
     line.setAttribute('translate', 'no')
-    const amount = amountBeside(entry.thousandths, entry.unit, languageCode())
-    line.append(make('b', '', entry.name), ' ', make('span', '', amount))
-    for (const part of [entry.shop, entry.done ? say('list.basket') : '']) {
-      if (part) line.append(' ', make('span', 'at', part))
+    const amount = formatAmountLabel(entry.thousandths, entry.unit, getPageLanguage())
+    line.append(createElement('b', '', entry.name), ' ', createElement('span', '', amount))
+    for (const part of [entry.shop, entry.done ? t('list.basket') : '']) {
+      if (part) line.append(' ', createElement('span', 'at', part))
     }
-    return [line, ...left]
+    return [line, ...skipped]
   }
 
   private async suggest(): Promise<void> {
-    const mine = this.asked
-    const read = this.read()
-    const [entry, second] = read.ok ? read.entries : []
+    const ownRequestId = this.requestId
+    const parsed = this.parse()
+    const [entry, second] = parsed.ok ? parsed.entries : []
     // Suggests only for a single item without a shop.
-    if (!entry || second || entry.said.shop || this.hasLines) return this.show(this.understood(), [])
+    if (!entry || second || entry.explicit.shop || this.isMultiline) return this.show(this.renderPreview(), [])
     const url = `${this.getAttribute('src')}?q=${encodeURIComponent(entry.name)}`
-    const headers = { accept: 'application/json', 'x-account': accountOfPage() }
-    const response = await requestSite(url, { headers, timeoutMs })
-    if (mine !== this.asked) return
-    const { suggestions = [] } = (response ? readJson(response) : {}) as { suggestions?: Suggestion[] }
-    const found = suggestions.slice(0, shownSuggestions)
-    for (const { name } of found) this.names.add(fold(name))
-    const chips = found.map(one => this.chip(one, entry, read.ok ? (read.texts[0] ?? '') : ''))
-    const list = make('ul', 'chips')
+    const headers = { accept: 'application/json', 'x-account': getPageAccountId() }
+    const response = await fetchFromApp(url, { headers, timeoutMs: TIMEOUT_MS })
+    if (ownRequestId !== this.requestId) return
+    const { suggestions = [] } = (response ? readAppJson(response) : {}) as { suggestions?: Suggestion[] }
+    const found = suggestions.slice(0, MAX_SUGGESTIONS)
+    for (const { name } of found) this.names.add(foldText(name))
+    const chips = found.map(suggestion => this.createChip(suggestion, entry, parsed.ok ? (parsed.texts[0] ?? '') : ''))
+    const list = createElement('ul', 'chips')
     list.setAttribute('role', 'list')
     list.setAttribute('translate', 'no')
-    list.setAttribute('aria-label', say('list.js.suggestions'))
+    list.setAttribute('aria-label', t('list.js.suggestions'))
     list.append(...chips)
-    this.show(this.understood(), chips.length > 0 ? [list] : [])
+    this.show(this.renderPreview(), chips.length > 0 ? [list] : [])
   }
 
   /** The quantity that was written stays, unless it is how the name begins. */
-  private chip({ name, shop, quantity, unit }: Suggestion, { said, ...written }: Entry, text: string): HTMLLIElement {
-    const isSaid = said.quantity && !fold(name).startsWith(fold(text) || ' ')
-    const item = { ...written, name, shop, ...(isSaid ? {} : { thousandths: quantity * ONE, unit }) }
-    const amount = amountBeside(item.thousandths, item.unit, languageCode())
-    const button = makeButton('chip', name, () => this.take(asEntry(item, languageCode())))
-    const rest = [amount, shop].filter(Boolean).join(' · ')
-    if (rest) button.append(' ', make('small', '', rest))
-    const row = make('li')
+  private createChip(
+    { name, shop, quantity, unit }: Suggestion,
+    { explicit, ...entered }: ParsedLine,
+    text: string
+  ): HTMLLIElement {
+    const hasOwnQuantity = explicit.quantity && !foldText(name).startsWith(foldText(text) || ' ')
+    const item = { ...entered, name, shop, ...(hasOwnQuantity ? {} : { thousandths: quantity * QUANTITY_SCALE, unit }) }
+    const amount = formatAmountLabel(item.thousandths, item.unit, getPageLanguage())
+    const button = createPlainButton('chip', name, () =>
+      this.applySuggestion(formatQuickEntry(item, getPageLanguage()))
+    )
+    const details = [amount, shop].filter(Boolean).join(' · ')
+    if (details) button.append(' ', createElement('small', '', details))
+    const row = createElement('li')
     row.append(button)
     return row
   }
 
   /** Puts a suggestion into the field, where it can be changed before it is sent. */
-  private take(line: string): void {
+  private applySuggestion(line: string): void {
     const { input } = this
     input.value = line
     input.focus()
-    this.asked += 1
+    this.requestId += 1
     clearTimeout(this.timer)
-    this.show(this.understood(), [])
+    this.show(this.renderPreview(), [])
   }
 }
 

@@ -1,39 +1,39 @@
 import { splitShops } from '../../src/lists/shops/shop-names.ts'
-import { fold } from '../../src/shared/text.ts'
-import { make, parsePage } from '../shared/dom.ts'
-import { say } from '../shared/texts.ts'
+import { foldText } from '../../src/shared/text.ts'
+import { createElement, parseHtmlPage } from '../shared/dom.ts'
+import { t } from '../shared/texts.ts'
 
 /** A row in the basket shows its shops, and after them who ticked it. */
-function shopsOf(row: Element): string[] {
+function readRowShops(row: Element): string[] {
   const label = row.querySelector('.m')?.firstChild
   return splitShops(label?.nodeType === Node.TEXT_NODE ? (label.textContent ?? '').replace(/ · $/, '') : '')
 }
 
 /** Turns a list's HTML into the view of one shop, as the server would (src/features/items/presenters/list-view.ts). */
 export function filterByShop(html: string, shop: string): string {
-  const page = parsePage(html)
-  const isChosen = (name: string | null | undefined) => fold(name ?? '') === fold(shop)
+  const page = parseHtmlPage(html)
+  const isChosen = (name: string | null | undefined) => foldText(name ?? '') === foldText(shop)
   const sections = Array.from(page.querySelectorAll<HTMLElement>('section[data-shop]'))
   const chosen = sections.find(section => isChosen(section.dataset.shop))
   if (chosen && chosen !== sections[0]) sections[0]?.before(chosen)
   for (const section of sections) if (section !== chosen && section.dataset.shop !== '') section.remove()
   for (const row of page.querySelectorAll('.done li')) {
-    const shops = shopsOf(row)
+    const shops = readRowShops(row)
     if (shops.length > 0 && !shops.some(isChosen)) row.remove()
   }
   if (!page.querySelector('.done li')) page.querySelector('.basket')?.remove()
 
-  const withShop = (address: string | null) =>
-    `${address}${address?.includes('?') ? '&' : '?'}${new URLSearchParams({ loja: shop })}`
+  const withShop = (url: string | null) =>
+    `${url}${url?.includes('?') ? '&' : '?'}${new URLSearchParams({ loja: shop })}`
   const list = page.querySelector('item-list')
   list?.setAttribute('src', withShop(list.getAttribute('src')))
   for (const link of page.querySelectorAll('.pages a')) link.setAttribute('href', withShop(link.getAttribute('href')))
   for (const chip of page.querySelectorAll('#ways a[translate]')) {
     if (isChosen(chip.textContent)) chip.setAttribute('aria-current', 'page')
   }
-  const allShops = make('li')
+  const allShops = createElement('li')
   allShops.append(
-    Object.assign(make('a', 'button chip', say('list.allShops')), { href: `${list?.getAttribute('base')}/` })
+    Object.assign(createElement('a', 'button chip', t('list.allShops')), { href: `${list?.getAttribute('base')}/` })
   )
   page.getElementById('ways')?.prepend(allShops)
   return page.body.innerHTML

@@ -1,23 +1,23 @@
-import { rowOf } from './item-rows.ts'
+import { findClosestRow } from './item-rows.ts'
 
 /** Rows do not move sooner after a tap, or the next one would hit another row. */
-const QUIET_MS = 3_000
+const TAP_PAUSE_MS = 3_000
 /** A tap this soon after rows moved was aimed at another row. */
 const REACTION_MS = 350
 
 /** Protects the user's taps on a list: tells when its rows may move, and cancels a tap on a row that has just moved. */
 export class TapGuard {
-  private quietAt = 0
+  private pausedUntil = 0
   private isPressed = false
   /** The row in which a tap began, or the list itself if the tap is to be cancelled. */
   private pressed: Element | null = null
   private movedAt = Number.NEGATIVE_INFINITY
 
   /** Must be called before other click listeners are added to the list. */
-  watch(list: HTMLElement): void {
+  attach(list: HTMLElement): void {
     list.addEventListener('pointerdown', event => {
       this.isPressed = true
-      this.pressed = performance.now() - this.movedAt < REACTION_MS ? list : rowOf(event.target)
+      this.pressed = performance.now() - this.movedAt < REACTION_MS ? list : findClosestRow(event.target)
       this.pause()
     })
     for (const type of ['pointerup', 'pointercancel']) {
@@ -36,26 +36,26 @@ export class TapGuard {
 
   /** The time until rows may move. */
   get remainingMs(): number {
-    return this.isPressed ? QUIET_MS : Math.max(0, this.quietAt - performance.now())
+    return this.isPressed ? TAP_PAUSE_MS : Math.max(0, this.pausedUntil - performance.now())
   }
 
   pause(): void {
-    this.quietAt = performance.now() + QUIET_MS
+    this.pausedUntil = performance.now() + TAP_PAUSE_MS
   }
 
   endPause(): void {
-    this.quietAt = 0
+    this.pausedUntil = 0
   }
 
-  noteMovement(): void {
+  recordMovement(): void {
     this.movedAt = performance.now()
   }
 
   /** Cancels a tap that ends on another row than it began on. Keyboard clicks have `detail` 0. */
   private checkClick(event: MouseEvent): void {
-    const began = this.pressed
+    const startRow = this.pressed
     this.pressed = null
-    if (!began || began === rowOf(event.target) || event.detail === 0) return
+    if (!startRow || startRow === findClosestRow(event.target) || event.detail === 0) return
     event.preventDefault()
     event.stopImmediatePropagation()
   }

@@ -1,16 +1,16 @@
 import { isComposing } from '../shared/composing.ts'
-import { get, make, makeButton } from '../shared/dom.ts'
-import { say } from '../shared/texts.ts'
+import { createElement, createPlainButton, queryRequired } from '../shared/dom.ts'
+import { t } from '../shared/texts.ts'
 
-const shownMs = 8_000
+const VISIBLE_MS = 8_000
 
-type Kind = 'success' | 'error' | 'info'
+type ToastKind = 'success' | 'error' | 'info'
 type Undo = () => Promise<void>
 
 /** Another button beside a message. */
-interface Action {
+interface ToastAction {
   text: string
-  act: () => Promise<void>
+  onClick: () => Promise<void>
 }
 
 /**
@@ -22,30 +22,31 @@ class ToastRegion extends HTMLElement {
   /** What was done on this page and can be undone, the latest last. */
   private readonly undos: Undo[] = []
   /** The element that had the focus when the toast appeared. */
-  private origin: Element | null = null
+  private previousFocus: Element | null = null
 
   connectedCallback(): void {
-    if (this.isOver && !this.querySelector('button')) this.hideLater()
+    if (this.isFloating && !this.querySelector('button')) this.hideLater()
     document.addEventListener('keydown', this.onKey)
-    for (const act of ['click', 'input']) document.addEventListener(act, this.onAct, true)
-    for (const change of ['resize', 'scroll']) window.visualViewport?.addEventListener(change, this.stayAboveKeyboard)
+    for (const eventType of ['click', 'input']) document.addEventListener(eventType, this.onUserAction, true)
+    for (const eventType of ['resize', 'scroll'])
+      window.visualViewport?.addEventListener(eventType, this.stayAboveKeyboard)
   }
 
   disconnectedCallback(): void {
     document.removeEventListener('keydown', this.onKey)
-    for (const act of ['click', 'input']) document.removeEventListener(act, this.onAct, true)
-    for (const change of ['resize', 'scroll'])
-      window.visualViewport?.removeEventListener(change, this.stayAboveKeyboard)
+    for (const eventType of ['click', 'input']) document.removeEventListener(eventType, this.onUserAction, true)
+    for (const eventType of ['resize', 'scroll'])
+      window.visualViewport?.removeEventListener(eventType, this.stayAboveKeyboard)
   }
 
-  show(text: string, kind: Kind, undo?: Undo, action?: Action): void {
-    this.origin = this.contains(document.activeElement) ? null : document.activeElement
-    const note = make('div', `note ${kind}`)
-    note.append(make('p', '', text))
-    if (action) note.append(this.button('plain act', action.text, action.act))
+  show(text: string, kind: ToastKind, undo?: Undo, action?: ToastAction): void {
+    this.previousFocus = this.contains(document.activeElement) ? null : document.activeElement
+    const note = createElement('div', `note ${kind}`)
+    note.append(createElement('p', '', text))
+    if (action) note.append(this.createButton('plain act', action.text, action.onClick))
     if (undo) {
       this.undos.push(undo)
-      const button = this.button('plain act undo', say('undo.button'), () => this.undo(undo))
+      const button = this.createButton('plain act undo', t('undo.button'), () => this.undo(undo))
       button.setAttribute('aria-keyshortcuts', 'Control+Z')
       note.append(button)
     }
@@ -55,19 +56,19 @@ class ToastRegion extends HTMLElement {
   }
 
   private hideLater(): void {
-    this.timer = setTimeout(() => this.hide(), shownMs)
+    this.timer = setTimeout(() => this.hide(), VISIBLE_MS)
   }
 
-  private button(className: string, text: string, act: () => Promise<void>): HTMLButtonElement {
-    const button = makeButton(className, text, () => {
+  private createButton(className: string, text: string, onClick: () => Promise<void>): HTMLButtonElement {
+    const button = createPlainButton(className, text, () => {
       button.setAttribute('aria-disabled', 'true')
-      void act().finally(() => button.removeAttribute('aria-disabled'))
+      void onClick().finally(() => button.removeAttribute('aria-disabled'))
     })
     return button
   }
 
   /** True on a list's page, where the toast floats. Elsewhere it stays, as hiding it would shift the page. */
-  private get isOver(): boolean {
+  private get isFloating(): boolean {
     return this.matches('.bar + toast-region')
   }
 
@@ -75,37 +76,37 @@ class ToastRegion extends HTMLElement {
     clearTimeout(this.timer)
     const hadFocus = this.contains(document.activeElement)
     this.replaceChildren()
-    if (hadFocus) (this.origin as HTMLElement | null)?.focus()
+    if (hadFocus) (this.previousFocus as HTMLElement | null)?.focus()
   }
 
   private undo(undo: Undo): Promise<void> {
-    const at = this.undos.indexOf(undo)
-    if (at >= 0) this.undos.splice(at, 1)
+    const index = this.undos.indexOf(undo)
+    if (index >= 0) this.undos.splice(index, 1)
     return undo()
   }
 
   /** Any other action hides the toast. An error stays until it is tapped. */
-  private readonly onAct = ({ target }: Event): void => {
-    const on = target as Element
-    const isHere = this.contains(on)
-    if (this.isOver && (isHere ? !on.closest('button') : !this.querySelector('.error'))) this.hide()
+  private readonly onUserAction = ({ target }: Event): void => {
+    const element = target as Element
+    const isInside = this.contains(element)
+    if (this.isFloating && (isInside ? !element.closest('button') : !this.querySelector('.error'))) this.hide()
   }
 
   /** A phone's keyboard lies over the page, and would hide what is fixed to the bottom edge. */
   private readonly stayAboveKeyboard = (): void => {
     if (!window.visualViewport) return
     const { height, offsetTop } = window.visualViewport
-    const hidden = document.documentElement.clientHeight - height - offsetTop
-    this.style.setProperty('--keyboard', `${Math.max(0, Math.round(hidden))}px`)
+    const coveredPx = document.documentElement.clientHeight - height - offsetTop
+    this.style.setProperty('--keyboard', `${Math.max(0, Math.round(coveredPx))}px`)
   }
 
   private readonly onKey = (event: KeyboardEvent): void => {
     const { key, ctrlKey, metaKey, shiftKey, altKey, target } = event
     if (isComposing(event) || altKey) return
     const isCommand = ctrlKey !== metaKey
-    if (key === 'Escape' && this.isOver) this.hide()
+    if (key === 'Escape' && this.isFloating) this.hide()
     else if (key === 'Tab' && !isCommand) this.onTab(event)
-    else if (key.toLowerCase() === 'z' && isCommand && !shiftKey && !isText(target)) this.undoLast(event)
+    else if (key.toLowerCase() === 'z' && isCommand && !shiftKey && !isTextField(target)) this.undoLast(event)
   }
 
   private undoLast(event: KeyboardEvent): void {
@@ -122,19 +123,19 @@ class ToastRegion extends HTMLElement {
   private onTab(event: KeyboardEvent): void {
     const buttons = Array.from(this.querySelectorAll('button'))
     const { activeElement } = document
-    if (!event.shiftKey && activeElement === this.origin && buttons[0]) {
+    if (!event.shiftKey && activeElement === this.previousFocus && buttons[0]) {
       event.preventDefault()
       buttons[0].focus()
-    } else if (activeElement === buttons[event.shiftKey ? 0 : buttons.length - 1] && this.origin?.isConnected) {
+    } else if (activeElement === buttons[event.shiftKey ? 0 : buttons.length - 1] && this.previousFocus?.isConnected) {
       // Tab then moves on from the origin, and Shift+Tab stops on it.
-      ;(this.origin as HTMLElement).focus()
+      ;(this.previousFocus as HTMLElement).focus()
       if (event.shiftKey) event.preventDefault()
     }
   }
 }
 
 /** Where Ctrl+Z undoes what was typed. */
-const isText = (target: EventTarget | null): boolean =>
+const isTextField = (target: EventTarget | null): boolean =>
   (target as Element | null)?.matches?.('textarea, input:not([type="checkbox"]), select') ?? false
 
 declare global {
@@ -145,5 +146,5 @@ declare global {
 customElements.define('toast-region', ToastRegion)
 
 /** @param undo undoes what is said; with it, or another button, the message stays until something else is done */
-export const toast = (text: string, kind: Kind, undo?: Undo, action?: Action): void =>
-  get<ToastRegion>(document, 'toast-region').show(text, kind, undo, action)
+export const showToast = (text: string, kind: ToastKind, undo?: Undo, action?: ToastAction): void =>
+  queryRequired<ToastRegion>(document, 'toast-region').show(text, kind, undo, action)

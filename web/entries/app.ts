@@ -3,8 +3,8 @@
 import '../elements/toast-region.ts'
 import { restoreDraft } from '../elements/draft.ts'
 import { ItemList } from '../elements/item-list.ts'
-import { ListChanges } from '../elements/list-actions.ts'
-import { reportSiteState } from '../elements/notices.ts'
+import { ListActions } from '../elements/list-actions.ts'
+import { showSiteStateNotice } from '../elements/notices.ts'
 import '../elements/quantity-stepper.ts'
 import '../elements/add-item.ts'
 import '../elements/outbox-state.ts'
@@ -12,12 +12,12 @@ import '../elements/outage-reload.ts'
 import '../elements/auto-resubmit.ts'
 import '../outbox/sign-out.ts'
 import { isCachedPage, startOutbox } from '../outbox/page-outbox.ts'
-import { watchLists } from '../shared/live-updates.ts'
+import { subscribeToListUpdates } from '../shared/live-updates.ts'
 import '../shared/menus.ts'
-import { keepListsHere } from '../shared/register-worker.ts'
+import { registerServiceWorker } from '../shared/register-worker.ts'
 import '../shared/times.ts'
 
-function hasEarlier(): boolean {
+function hasLegacyOutbox(): boolean {
   try {
     return Object.keys(sessionStorage).some(name => name.startsWith('carrinho-kept-'))
   } catch {
@@ -25,39 +25,39 @@ function hasEarlier(): boolean {
     return false
   }
 }
-if (hasEarlier())
+if (hasLegacyOutbox())
   import('./legacy-outbox.ts').then(({ takeOverEarlier }) => takeOverEarlier()).then(startOutbox, startOutbox)
 else startOutbox()
 
 /** Fetched once. If that fails, the list replaces its rows instead of morphing them. */
-let fetched: Promise<Partial<typeof import('./morph.ts')>> | undefined
-const fetchMorph = () => {
-  fetched ??= import('./morph.ts').catch(() => ({}))
-  return fetched
+let morphModule: Promise<Partial<typeof import('./morph.ts')>> | undefined
+const loadMorph = () => {
+  morphModule ??= import('./morph.ts').catch(() => ({}))
+  return morphModule
 }
-ItemList.morphing = async () => (await fetchMorph()).morph
+ItemList.loadMorph = async () => (await loadMorph()).morph
 const list = document.querySelector('item-list')
 if (list) {
-  for (const begin of ['pointerdown', 'keydown']) addEventListener(begin, fetchMorph, { once: true })
+  for (const eventType of ['pointerdown', 'keydown']) addEventListener(eventType, loadMorph, { once: true })
   addEventListener('load', () => {
-    watchLists(
-      () => list.number,
-      news => list.hear(news),
-      reportSiteState
+    subscribeToListUpdates(
+      () => list.listId,
+      updates => list.onLiveUpdate(updates),
+      showSiteStateNotice
     )
-    keepListsHere(() => Promise.all([fetchMorph(), fetchHints()])).catch(() => {})
+    registerServiceWorker(() => Promise.all([loadMorph(), loadHints()])).catch(() => {})
   })
 }
 
 restoreDraft()
-const entry = document.querySelector<HTMLTextAreaElement>('#quick textarea')
-const fetchHints = (): Promise<Partial<typeof import('./hints.ts')>> => import('./hints.ts').catch(() => ({}))
-ListChanges.editing = ItemList.filtering = fetchHints
+const quickEntry = document.querySelector<HTMLTextAreaElement>('#quick textarea')
+const loadHints = (): Promise<Partial<typeof import('./hints.ts')>> => import('./hints.ts').catch(() => ({}))
+ListActions.loadEditor = ItemList.loadShopFilter = loadHints
 if (list && isCachedPage()) void list.resumeCachedPage()
-entry?.addEventListener('focus', fetchHints, { once: true })
-const lookForText = () => {
-  if (entry && (entry.value || entry === document.activeElement)) void fetchHints()
+quickEntry?.addEventListener('focus', loadHints, { once: true })
+const loadHintsIfInUse = () => {
+  if (quickEntry && (quickEntry.value || quickEntry === document.activeElement)) void loadHints()
 }
 // The field may be in use before this runs. After Back, the browser restores its text only by `pageshow`.
-lookForText()
-addEventListener('pageshow', lookForText)
+loadHintsIfInUse()
+addEventListener('pageshow', loadHintsIfInUse)

@@ -1,24 +1,24 @@
 // Loaded only if a page of release 0.3 left unsent changes in this tab's sessionStorage.
 
-import { newEntry } from '../outbox/entry.ts'
-import { EntryStore } from '../outbox/storage.ts'
+import { createOutboxEntry } from '../outbox/entry.ts'
+import { OutboxStore } from '../outbox/storage.ts'
 
-const PREFIX = 'carrinho-kept-'
+const LEGACY_KEY_PREFIX = 'carrinho-kept-'
 
 /** Moves those changes, each a URL and a JSON body, into the outbox. */
 export async function takeOverEarlier(): Promise<void> {
-  const store = new EntryStore()
-  for (const name of Object.keys(sessionStorage).filter(one => one.startsWith(PREFIX))) {
-    const left = sessionStorage.getItem(name)
-    for (const { url, text, at } of parse(left)) {
+  const store = new OutboxStore()
+  for (const name of Object.keys(sessionStorage).filter(key => key.startsWith(LEGACY_KEY_PREFIX))) {
+    const stored = sessionStorage.getItem(name)
+    for (const { url, text, at } of parseLegacyChanges(stored)) {
       const { operation, ...body } = JSON.parse(text)
       const [, list = '', action = ''] = /^(.*)\/(\w+)$/.exec(url) ?? []
       // A body may hold an empty array of ids, which makes no form field.
       const fields = Object.entries(body).flatMap(([key, value]) =>
         String(value) === '' ? [] : [[key, String(value)]]
       )
-      const entry = newEntry({
-        account: name.slice(PREFIX.length),
+      const entry = createOutboxEntry({
+        account: name.slice(LEGACY_KEY_PREFIX.length),
         list,
         action,
         fields: Object.fromEntries(fields),
@@ -30,11 +30,11 @@ export async function takeOverEarlier(): Promise<void> {
   }
 }
 
-function parse(text: string | null): { url: string; text: string; at: number }[] {
+function parseLegacyChanges(text: string | null): { url: string; text: string; at: number }[] {
   try {
-    const left = JSON.parse(text ?? '[]') as Partial<{ url: string; text: string; at: number }>[]
-    return left.flatMap(one => {
-      const { url, text: body, at } = one ?? {}
+    const changes = JSON.parse(text ?? '[]') as Partial<{ url: string; text: string; at: number }>[]
+    return changes.flatMap(change => {
+      const { url, text: body, at } = change ?? {}
       return typeof url === 'string' && typeof body === 'string' && typeof at === 'number'
         ? [{ url, text: body, at }]
         : []

@@ -1,4 +1,4 @@
-const ASSETS = 'assets'
+const ASSET_CACHE_NAME = 'assets'
 /** Enough for several releases: a cached page needs the assets of its own release. */
 const MAX_ASSETS = 80
 
@@ -20,8 +20,8 @@ export async function loadAsset(request: Request): Promise<Response> {
 }
 
 export async function cacheAsset(request: Request | string, response: Response): Promise<void> {
-  const cache = await caches.open(ASSETS)
+  const cache = await caches.open(ASSET_CACHE_NAME)
   await cache.put(request, response)
-  const all = await cache.keys()
-  for (const oldest of all.slice(0, -MAX_ASSETS)) await cache.delete(oldest)
+  const keys = await cache.keys()
+  for (const oldest of keys.slice(0, -MAX_ASSETS)) await cache.delete(oldest)
 }

@@ -1,26 +1,26 @@
 // The offline copies: the overview of lists, and each list without a shop filter, of the account that signed in last.
 
-import { isOurPage, readResponse } from '../shared/request.ts'
+import { isAppPage, readResponse } from '../shared/request.ts'
 
 /** The name of a page cache is this prefix and the account's id. */
-const PAGES = 'pages-'
+const PAGE_CACHE_PREFIX = 'pages-'
 /** The home page, and the manifest's `start_url`, which the server redirects to the list that was open last. */
 const START_PATHS = ['/', '/listas/ultima']
 /** How often the further pages of a long list are fetched again. It must be less than the time that receipts are kept. */
-const FURTHER_PAGES_MS = 24 * 60 * 60_000
+const NEXT_PAGE_MAX_AGE_MS = 24 * 60 * 60_000
 
 const readVersion = (html: string): string | undefined => /<item-list [^>]*(list="\d+" version="\d+")/.exec(html)?.[1]
 const readRequestTime = (html: string): number => Number(/<body data-saved="(\d+)"/.exec(html)?.[1] ?? 0)
 
 /** Drops the shop filter, which the page applies itself offline, and any text that was typed. */
-function toCacheKey(address: string): string {
-  const url = new URL(address)
+function toCacheKey(href: string): string {
+  const url = new URL(href)
   const page = url.searchParams.get('pagina')
   return url.origin + url.pathname + (page === null ? '' : `?pagina=${page}`)
 }
 
 async function findPageCache(): Promise<Cache | undefined> {
-  const name = (await caches.keys()).find(one => one.startsWith(PAGES))
+  const name = (await caches.keys()).find(cacheName => cacheName.startsWith(PAGE_CACHE_PREFIX))
   return name === undefined ? undefined : caches.open(name)
 }
 
@@ -38,8 +38,9 @@ export async function findCachedPage(url: string): Promise<Response | undefined>
   return last && Response.redirect(last.url)
 }
 
-export async function deletePages(except = ''): Promise<void> {
-  for (const name of await caches.keys()) if (name.startsWith(PAGES) && name !== except) await caches.delete(name)
+export async function clearPageCaches(except = ''): Promise<void> {
+  for (const name of await caches.keys())
+    if (name.startsWith(PAGE_CACHE_PREFIX) && name !== except) await caches.delete(name)
 }
 
 /** Stores a list's page, or deletes the copy of a list that is gone. Any page deletes the copies of other accounts. */
@@ -47,16 +48,16 @@ export async function updatePageCache(url: string, response: Response, requested
   if (!/^text\/html/.test(response.headers.get('content-type') ?? '')) return void response.body?.cancel()
   const page = await readResponse(response)
   const [, account] = /<body[^>]* data-user="(\d+)"/.exec(page.text) ?? []
-  if (account === undefined || !isOurPage(page)) return
+  if (account === undefined || !isAppPage(page)) return
   // An earlier session may have installed the worker on what is now a shared computer.
-  if (/<body[^>]* data-shared/.test(page.text)) return deletePages()
-  await deletePages(PAGES + account)
+  if (/<body[^>]* data-shared/.test(page.text)) return clearPageCaches()
+  await clearPageCaches(PAGE_CACHE_PREFIX + account)
   const { origin, pathname, search } = new URL(url)
   const version = readVersion(page.text)
   if (page.status === 404) await (await findPageCache())?.delete(url, { ignoreSearch: true, ignoreVary: true })
   if (!page.ok || (version === undefined && pathname !== '/listas/')) return
 
-  const cache = await caches.open(PAGES + account)
+  const cache = await caches.open(PAGE_CACHE_PREFIX + account)
   const key = origin + pathname + search
   if (key !== toCacheKey(url)) {
     if (readVersion(await readCached(cache, origin + pathname)) !== version) await fetchAndCache(origin + pathname)
@@ -70,7 +71,7 @@ export async function updatePageCache(url: string, response: Response, requested
   await cache.put(key, new Response(page.text.replace('<body ', `<body data-saved="${requestedAt}" `), { headers }))
 
   const next = /<a href="([^"]+)" rel="next"/.exec(page.text)?.[1]
-  if (next && Date.now() - readRequestTime(await readCached(cache, origin + next)) > FURTHER_PAGES_MS) {
+  if (next && Date.now() - readRequestTime(await readCached(cache, origin + next)) > NEXT_PAGE_MAX_AGE_MS) {
     await fetchAndCache(origin + next)
   }
 }

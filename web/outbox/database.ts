@@ -1,9 +1,9 @@
 import { type DBSchema, type IDBPDatabase, type IDBPTransaction, openDB } from 'idb'
 import { sleep } from '../shared/request.ts'
-import type { Entry } from './entry.ts'
+import type { OutboxEntry } from './entry.ts'
 
 interface Schema extends DBSchema {
-  entries: { key: number; value: Entry }
+  entries: { key: number; value: OutboxEntry }
 }
 type Connection = IDBPDatabase<Schema> | 'disabled' | 'unresponsive'
 
@@ -11,7 +11,7 @@ type Connection = IDBPDatabase<Schema> | 'disabled' | 'unresponsive'
 const OPEN_TIMEOUT_MS = 10_000
 
 /** A lazy connection to IndexedDB that reconnects, as Safari closes the connections of background pages. */
-export class Database {
+export class OutboxDatabase {
   /** The browser offers no IndexedDB at all, so nothing can be stored in it. */
   isDisabled = false
   private connection?: Promise<Connection>
@@ -21,7 +21,7 @@ export class Database {
     mode: Mode,
     work: (transaction: IDBPTransaction<Schema, ['entries'], Mode>) => Promise<Result>
   ): Promise<Result | undefined> {
-    for (let tries = 0; tries < 2; tries++) {
+    for (let attempt = 0; attempt < 2; attempt++) {
       this.connection ??= this.open()
       const connecting = this.connection
       const connection = await connecting.catch(() => undefined)

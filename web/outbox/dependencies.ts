@@ -1,54 +1,55 @@
 // An entry can refer to an earlier one that has no response yet: `KEY` stands for the version of its change, and `KEY_0` for
 // the id of the first item that it adds.
 
-import { fold } from '../../src/shared/text.ts'
-import { effectsOfUndo } from './effects.ts'
-import { type AddedRow, type Entry, itemsOf, versionOf } from './entry.ts'
+import { foldText } from '../../src/shared/text.ts'
+import { getUndoEffects } from './effects.ts'
+import { type AddedRow, getAffectedItemIds, getChangeVersion, type OutboxEntry } from './entry.ts'
 
-export const refersTo = ({ fields }: Entry, key: string): boolean =>
+export const refersToEntry = ({ fields }: OutboxEntry, key: string): boolean =>
   Object.values(fields).some(value => value.includes(key))
 
 /** An addition that the page could not parse has its whole lines as names, so quantities and shops are cut off. */
-const namesOf = ({ name, rows = [], before = [], after = [], fields }: Entry): string[] =>
+const getItemNames = ({ name, rows = [], before = [], after = [], fields }: OutboxEntry): string[] =>
   [name, fields.product_type, ...rows.map(row => row.type), ...[...before, ...after].map(row => row.name)].flatMap(
-    (text = '') => fold(text.replace(/^[\d\s.,]+|@.*/g, '')) || []
+    (text = '') => foldText(text.replace(/^[\d\s.,]+|@.*/g, '')) || []
   )
 
-const wordsOf = (text: string): string => ` ${fold(text.replace(/[^\p{L}\p{M}]+/gu, ' '))} `
+const normalizeWords = (text: string): string => ` ${foldText(text.replace(/[^\p{L}\p{M}]+/gu, ' '))} `
 
 /** The server merges items by name, so an addition concerns every item that its text names. */
-const namesItemOf = ({ fields }: Entry, other: Entry): boolean => {
+const mentionsSameItem = ({ fields }: OutboxEntry, other: OutboxEntry): boolean => {
   const text = fields.entry ?? fields.linhas
-  return text !== undefined && namesOf(other).some(name => wordsOf(text).includes(wordsOf(name)))
+  return text !== undefined && getItemNames(other).some(name => normalizeWords(text).includes(normalizeWords(name)))
 }
 
 /** `/carrinho` is another path to one of the account's lists. */
-const mayShareList = (a: Entry, b: Entry): boolean => a.list === b.list || [a.list, b.list].includes('/carrinho')
+const mayShareList = (a: OutboxEntry, b: OutboxEntry): boolean =>
+  a.list === b.list || [a.list, b.list].includes('/carrinho')
 
 /** Whether two entries may concern the same item, so that `later` must not be sent first. */
-export const mustFollow = (later: Entry, earlier: Entry): boolean =>
-  refersTo(later, earlier.key) ||
-  itemsOf(later).some(id => itemsOf(earlier).includes(id)) ||
-  (mayShareList(later, earlier) && (namesItemOf(later, earlier) || namesItemOf(earlier, later)))
+export const mustBeSentAfter = (later: OutboxEntry, earlier: OutboxEntry): boolean =>
+  refersToEntry(later, earlier.key) ||
+  getAffectedItemIds(later).some(id => getAffectedItemIds(earlier).includes(id)) ||
+  (mayShareList(later, earlier) && (mentionsSameItem(later, earlier) || mentionsSameItem(earlier, later)))
 
 /**
  * Replaces an entry's references to `parent`, which has its outcome or was discarded. Returns undefined if the entry only
  * takes back something that did not happen, and a refused entry if its item cannot be identified.
  */
-export function resolveReferences(entry: Entry, parent: Entry): Entry | undefined {
+export function resolveReferences(entry: OutboxEntry, parent: OutboxEntry): OutboxEntry | undefined {
   const { key, outcome, rows = [] } = parent
   const { fields, before, after } = entry
   const text = JSON.stringify({ fields, before, after })
   if (!text.includes(key)) return entry
-  const version = outcome?.isAccepted ? versionOf(parent) : undefined
+  const version = outcome?.isAccepted ? getChangeVersion(parent) : undefined
   const allIds = (outcome?.json.ids ?? []) as (number | null)[]
   // The server may have split the text into other items than the page did.
   const ids = allIds.length === rows.length ? allIds : []
 
-  const undo = { ...entry, action: 'anular', fields: { version: String(version) }, after: effectsOfUndo(parent) }
+  const undo = { ...entry, action: 'anular', fields: { version: String(version) }, after: getUndoEffects(parent) }
   if (fields.version === key) return version === undefined ? undefined : undo
   if (fields.id?.startsWith(key)) {
-    const result = findResult(parent, fields.id)
+    const result = findLineOutcome(parent, fields.id)
     // An item that existed before must not be deleted. The addition may have taken it out of the basket, or given it a shop.
     if (result !== 'created' && version !== undefined && ids.length === 1) return undo
     if (result === 'merged') return { ...entry, refusal: '' }
@@ -57,15 +58,18 @@ export function resolveReferences(entry: Entry, parent: Entry): Entry | undefine
   // No item has the version 0, so the server leaves it in the basket and reports that.
   const replace = (reference: string, line?: string) =>
     String(line === undefined ? (version ?? 0) : (ids[Number(line)] ?? reference))
-  const resolved: Entry = { ...entry, ...JSON.parse(text.replace(new RegExp(`${key}(?:_(\\d+))?`, 'g'), replace)) }
-  if (!refersTo(resolved, key)) return resolved
+  const resolved: OutboxEntry = {
+    ...entry,
+    ...JSON.parse(text.replace(new RegExp(`${key}(?:_(\\d+))?`, 'g'), replace))
+  }
+  if (!refersToEntry(resolved, key)) return resolved
   if (entry.action !== 'limpar') return { ...entry, refusal: '' }
-  const known = resolved.fields.was?.split(',').filter(item => !item.includes(key))
-  return { ...resolved, fields: { was: String(known) } }
+  const resolvedItems = resolved.fields.was?.split(',').filter(item => !item.includes(key))
+  return { ...resolved, fields: { was: String(resolvedItems) } }
 }
 
 /** What became of the line that a temporary id stands for. Servers of release 1.0 report no `rows`, so its item may be older. */
-function findResult({ outcome }: Entry, id: string): AddedRow['outcome'] | undefined {
+function findLineOutcome({ outcome }: OutboxEntry, id: string): AddedRow['outcome'] | undefined {
   if (!outcome?.isAccepted) return undefined
   const { rows, status } = outcome.json as { rows?: AddedRow[]; status: string }
   return rows?.[Number(id.split('_')[1])]?.outcome ?? (status === 'again' ? 'present' : 'merged')

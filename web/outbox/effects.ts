@@ -1,10 +1,18 @@
 // What entries do to the rows of a list. A page shows the server's list with these effects applied.
 
-import { ONE, thousandthsOf } from '../../src/lists/items/quantity.ts'
-import { type AddedRow, type Entry, idOfNew, isPending, itemsOf, type RowChange, versionOf } from './entry.ts'
+import { parseThousandths, QUANTITY_SCALE } from '../../src/lists/items/quantity.ts'
+import {
+  type AddedRow,
+  createTemporaryId,
+  getAffectedItemIds,
+  getChangeVersion,
+  isPendingEntry,
+  type OutboxEntry,
+  type RowChange
+} from './entry.ts'
 
 /** Steps of release 1.0 do not say which quantity they lead to. */
-export type Effect = RowChange & { delta?: number }
+export type RowEffect = RowChange & { delta?: number }
 
 /** A server's page of a list. */
 export interface ListCopy {
@@ -18,25 +26,28 @@ export interface ListCopy {
 /** Reads `1,5 kg`. A row without a quantity counts as 1. */
 export function parseAmount(text: string): { thousandths: number; unit: string } {
   const [number = '', ...unit] = text.split(' ')
-  return { thousandths: thousandthsOf(number) ?? ONE, unit: unit.join(' ') }
+  return { thousandths: parseThousandths(number) ?? QUANTITY_SCALE, unit: unit.join(' ') }
 }
 
 /** The entries that a copy of a list may lack. The time settles it where the version cannot: after a restore, or without one. */
-export function findMissing(entries: readonly Entry[], { paths, version, requestedAt }: ListCopy): Entry[] {
-  const isMissing = (entry: Entry) =>
+export function findEntriesMissingFromCopy(
+  entries: readonly OutboxEntry[],
+  { paths, version, requestedAt }: ListCopy
+): OutboxEntry[] {
+  const isMissing = (entry: OutboxEntry) =>
     entry.outcome?.isAccepted
-      ? entry.outcome.at >= requestedAt && (versionOf(entry) ?? Number.POSITIVE_INFINITY) > version
-      : isPending(entry)
+      ? entry.outcome.at >= requestedAt && (getChangeVersion(entry) ?? Number.POSITIVE_INFINITY) > version
+      : isPendingEntry(entry)
   const missing = entries.filter(entry => paths.includes(entry.list) && isMissing(entry))
   const undone = new Set(missing.map(({ fields }) => fields.version))
   // An undo names its entry by the key at first, and by the version once that is known.
-  return missing.filter(entry => !undone.has(entry.key) && !undone.has(String(versionOf(entry))))
+  return missing.filter(entry => !undone.has(entry.key) && !undone.has(String(getChangeVersion(entry))))
 }
 
-export function effectsOf(entry: Entry): Effect[] {
+export function getRowEffects(entry: OutboxEntry): RowEffect[] {
   const { action, fields, key, rows = [], after, outcome } = entry
   const json = outcome?.json ?? {}
-  const ids = itemsOf(entry)
+  const ids = getAffectedItemIds(entry)
   const [id = ''] = ids
   if (typeof json.thousandths === 'number') return [{ id, thousandths: json.thousandths }]
   if (after) return after
@@ -46,26 +57,26 @@ export function effectsOf(entry: Entry): Effect[] {
       (json.rows as AddedRow[] | undefined) ?? rows.map(row => ({ name: row.type, ...parseAmount(row.amount) }))
     return lines.map((line, index) => ({
       ...line,
-      id: String(itemIds[index] ?? idOfNew(key, index)),
+      id: String(itemIds[index] ?? createTemporaryId(key, index)),
       isRemoved: false
     }))
   }
-  if (action === 'marcar') return ids.map(one => ({ id: one, isTicked: one === fields.done }))
+  if (action === 'marcar') return ids.map(itemId => ({ id: itemId, isTicked: itemId === fields.done }))
   if (action === 'apagar') return [{ id, isRemoved: true }]
   if (action === 'limpar')
-    return ((json.removed as number[] | undefined) ?? ids).map(one => ({ id: String(one), isRemoved: true }))
+    return ((json.removed as number[] | undefined) ?? ids).map(itemId => ({ id: String(itemId), isRemoved: true }))
   const [, sign, number] = /([:=])(.+)/.exec(fields.step ?? '') ?? []
   if (sign) return [sign === '=' ? { id, thousandths: Number(number) } : { id, delta: Number(number) }]
   // An edited row stays in place, even if its shop changed.
   const { product_type: name, quantity = '', unit = '' } = fields
   if (name) return [{ id, name, thousandths: parseAmount(quantity).thousandths, unit }]
-  return ids.map(one => ({ id: one }))
+  return ids.map(itemId => ({ id: itemId }))
 }
 
 /** The effects that take an entry back. */
-export const effectsOfUndo = (entry: Entry): RowChange[] =>
+export const getUndoEffects = (entry: OutboxEntry): RowChange[] =>
   entry.before ??
-  effectsOf(entry).flatMap(({ id, outcome = 'created' }: Effect & Partial<AddedRow>): RowChange[] => {
+  getRowEffects(entry).flatMap(({ id, outcome = 'created' }: RowEffect & Partial<AddedRow>): RowChange[] => {
     if (entry.action !== '' || outcome === 'present') return []
     return [outcome === 'created' ? { id, isRemoved: true } : { id, isTicked: true }]
   })

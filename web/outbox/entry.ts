@@ -1,5 +1,5 @@
-import { mintKey } from '../shared/idempotency-key.ts'
-import type { Json } from '../shared/request.ts'
+import { generateIdempotencyKey } from '../shared/idempotency-key.ts'
+import type { JsonObject } from '../shared/request.ts'
 
 /**
  * A user's action, stored as the form to post. It is pending until it has an `outcome` or a `refusal`. With a `refusal` it is
@@ -7,7 +7,7 @@ import type { Json } from '../shared/request.ts'
  *
  * Entries outlive releases, and tabs of different releases share them, so a member never changes its name or meaning.
  */
-export interface Entry {
+export interface OutboxEntry {
   /** Assigned by IndexedDB, in the order in which entries were stored. */
   id?: number
   /** The idempotency key. */
@@ -24,7 +24,7 @@ export interface Entry {
   /** A picture, sent under this name. */
   file?: { name: string; content: Blob }
   /** The lines of an addition, as the page read them. */
-  rows?: NewRow[]
+  rows?: EnteredRow[]
   /** The rows that it was aimed at, as the user saw them. Undo shows these again. */
   before?: RowChange[]
   /** Its effect on the rows, where `fields` do not tell. */
@@ -33,12 +33,12 @@ export interface Entry {
   hasWaited?: boolean
   /** The tries that failed although the application was reachable. `reason` is empty if a proxy refused. */
   failures?: { count: number; at: number; reason: string }
-  outcome?: Outcome
+  outcome?: EntryOutcome
   /** Why it was not done, or what the user has to decide. Empty if it was not sent, because its item was not added. */
   refusal?: string
 }
 
-export interface NewRow {
+export interface EnteredRow {
   type: string
   amount: string
 }
@@ -64,37 +64,42 @@ export interface RowChange {
 }
 
 /** The application's response to an entry. */
-export interface Outcome {
+export interface EntryOutcome {
   /** False if the application rejected the entry, or did not find its item. */
   isAccepted: boolean
-  json: Json
+  json: JsonObject
   at: number
 }
 
-export type EntryContent = Omit<Entry, 'key' | 'at'>
+export type OutboxEntryContent = Omit<OutboxEntry, 'key' | 'at'>
 
-export const newEntry = (content: EntryContent): Entry => ({ ...content, key: mintKey(), at: Date.now() })
+export const createOutboxEntry = (content: OutboxEntryContent): OutboxEntry => ({
+  ...content,
+  key: generateIdempotencyKey(),
+  at: Date.now()
+})
 
-export const isPending = ({ outcome, refusal }: Entry): boolean => outcome === undefined && refusal === undefined
+export const isPendingEntry = ({ outcome, refusal }: OutboxEntry): boolean =>
+  outcome === undefined && refusal === undefined
 
-export const isReceipt = ({ outcome, refusal }: Entry): boolean => outcome !== undefined && refusal === undefined
+export const isReceipt = ({ outcome, refusal }: OutboxEntry): boolean => outcome !== undefined && refusal === undefined
 
 /** The version of the change that the entry made; undefined if it has made none. */
-export const versionOf = ({ outcome }: Entry): number | undefined =>
+export const getChangeVersion = ({ outcome }: OutboxEntry): number | undefined =>
   (outcome?.json.version ?? outcome?.json.change) as number | undefined
 
 /** The error of an addition that concerns its text, and so belongs at the field. */
-export const findTextError = ({ json }: Outcome): string | undefined =>
+export const findTextError = ({ json }: EntryOutcome): string | undefined =>
   (json.fields as { entry?: string } | undefined)?.entry
 
 /** A temporary id for a new item, until a server assigns one. */
-export const idOfNew = (key: string, place: number): string => `${key}_${place}`
+export const createTemporaryId = (key: string, lineIndex: number): string => `${key}_${lineIndex}`
 
-export const isNew = (id: string): boolean => id.includes('_')
+export const isTemporaryId = (id: string): boolean => id.includes('_')
 
 /** The ids of the items that an entry changes. */
-export function itemsOf({ action, fields, after = [] }: Entry): string[] {
+export function getAffectedItemIds({ action, fields, after = [] }: OutboxEntry): string[] {
   const { done, open, id, step, was = '' } = fields
-  const named = [done, open, id, step, ...was.split(','), /^artigo\/(\d+)/.exec(action)?.[1]]
-  return [...named.flatMap(text => text?.replace(/[:=].*/, '') || []), ...after.map(row => row.id)]
+  const references = [done, open, id, step, ...was.split(','), /^artigo\/(\d+)/.exec(action)?.[1]]
+  return [...references.flatMap(text => text?.replace(/[:=].*/, '') || []), ...after.map(row => row.id)]
 }

@@ -1,30 +1,30 @@
 import { withJitter } from '../shared/request.ts'
-import { type Entry, findTextError, isPending, isReceipt, type Outcome } from './entry.ts'
-import { findNext, isStuck } from './schedule.ts'
-import type { EntryStore } from './storage.ts'
-import { discard, resolveLateReferences, settle } from './transitions.ts'
-import { deliver, type TokenHolder } from './transport.ts'
+import { type EntryOutcome, findTextError, isPendingEntry, isReceipt, type OutboxEntry } from './entry.ts'
+import { findNextToSend, isStuckEntry } from './schedule.ts'
+import type { OutboxStore } from './storage.ts'
+import { discardEntries, recordOutcome, resolveLateReferences } from './transitions.ts'
+import { type CsrfTokenHolder, deliverEntry } from './transport.ts'
 
 /** After this long without a response, the page says that the change is waiting. */
 const SLOW_MS = 3_000
-const FIRST_RETRY_MS = 500
+const INITIAL_RETRY_MS = 500
 const MAX_RETRY_MS = 5_000
 /** A phone may freeze a background tab that holds the lock. */
 const LOCK_TIMEOUT_MS = 15_000
 /** The most entries that an account may have pending on a device. */
-export const MAX_PENDING = 1_000
+export const MAX_PENDING_ENTRIES = 1_000
 /** The most bytes of all pending pictures together. */
-const MAX_BYTES = 20_000_000
+const MAX_PENDING_BYTES = 20_000_000
 
 /** Where the outbox runs: a page or the service worker. */
-interface Host extends TokenHolder {
+interface OutboxHost extends CsrfTokenHolder {
   /** Nobody is signed in, or somebody else. */
   onSignedOut(): void
   onChange(): void
 }
 
 interface Listener {
-  resolve(entry: Entry | undefined): void
+  resolve(entry: OutboxEntry | undefined): void
   /** Undefined once it was called. */
   onWait: (() => void) | undefined
 }
@@ -32,19 +32,19 @@ interface Listener {
 /** One tab after the other, where the browser has locks. Without one two may send the same, which its key makes harmless. */
 async function withLock(work: () => Promise<void>): Promise<void> {
   if (!('locks' in navigator)) return work()
-  const waiting = new AbortController()
-  const timer = setTimeout(() => waiting.abort(), LOCK_TIMEOUT_MS)
-  const begin = () => {
+  const controller = new AbortController()
+  const timer = setTimeout(() => controller.abort(), LOCK_TIMEOUT_MS)
+  const onAcquired = () => {
     clearTimeout(timer)
     return work()
   }
-  await navigator.locks.request('carrinho-outbox', { signal: waiting.signal }, begin).catch(work)
+  await navigator.locks.request('carrinho-outbox', { signal: controller.signal }, onAcquired).catch(work)
 }
 
 /** Sends an account's entries in order, and retries each under the same key until the application responds. */
 export class Outbox {
   /** This account's entries, the oldest first. */
-  entries: readonly Entry[] = []
+  entries: readonly OutboxEntry[] = []
   /** The latest try failed. */
   isOffline = false
   /** Something else responded to it, such as a proxy's login. */
@@ -54,44 +54,44 @@ export class Outbox {
   saved = 0
 
   readonly account: string
-  private readonly store: EntryStore
-  private readonly host: Host
+  private readonly store: OutboxStore
+  private readonly host: OutboxHost
   private readonly listeners = new Map<string, Listener>()
   private sending?: Promise<void>
   private isSendRequested = false
   private isSignedOut = false
-  private ignoresUnknown = false
-  private retryMs = FIRST_RETRY_MS
+  private ignoresUnreadableStore = false
+  private retryMs = INITIAL_RETRY_MS
   private timer?: ReturnType<typeof setTimeout>
 
-  constructor(account: string, store: EntryStore, host: Host) {
+  constructor(account: string, store: OutboxStore, host: OutboxHost) {
     this.account = account
     this.store = store
     this.host = host
     store.subscribe(() => this.refresh())
   }
 
-  get pending(): readonly Entry[] {
-    return this.entries.filter(isPending)
+  get pending(): readonly OutboxEntry[] {
+    return this.entries.filter(isPendingEntry)
   }
 
   /** Nothing is sent while the storage cannot be read, as it might overtake entries in there. */
   get isPaused(): boolean {
-    return this.store.isUnknown && !this.ignoresUnknown
+    return this.store.isStateUnknown && !this.ignoresUnreadableStore
   }
 
   /** Whether there is room for one more entry, and its picture. */
-  hasRoom(file?: Blob): boolean {
+  hasCapacity(file?: Blob): boolean {
     const { pending } = this
     const bytes = pending.reduce((sum, entry) => sum + (entry.file?.content.size ?? 0), file?.size ?? 0)
-    return pending.length < MAX_PENDING && bytes <= MAX_BYTES
+    return pending.length < MAX_PENDING_ENTRIES && bytes <= MAX_PENDING_BYTES
   }
 
   /**
    * Stores and sends an entry. Resolves with it once it has an outcome, or with undefined if it was removed without one. Calls
    * `onWait` if the first try fails or is slow.
    */
-  enqueue(entry: Entry, onWait: () => void): Promise<Entry | undefined> {
+  enqueue(entry: OutboxEntry, onWait: () => void): Promise<OutboxEntry | undefined> {
     if (this.pending.length === 0) this.sent = this.saved = 0
     this.entries = [...this.entries, entry]
     void this.store.add(entry).then(() => this.send())
@@ -111,20 +111,20 @@ export class Outbox {
   }
 
   /** Sends entries that were held or stuck. */
-  async retry(entries: readonly Entry[]): Promise<void> {
+  async retry(entries: readonly OutboxEntry[]): Promise<void> {
     await this.modify(entries, { at: Date.now(), failures: undefined })
     await this.send()
   }
 
   /** Sends although the storage cannot be read, from now on. */
   resume(): Promise<void> {
-    this.ignoresUnknown = true
+    this.ignoresUnreadableStore = true
     return this.send()
   }
 
-  async discard(entries: readonly Entry[]): Promise<void> {
+  async discard(entries: readonly OutboxEntry[]): Promise<void> {
     const keys = entries.map(({ key }) => key)
-    await this.store.update(all => discard(all, keys))
+    await this.store.update(all => discardEntries(all, keys))
     await this.send()
   }
 
@@ -137,13 +137,13 @@ export class Outbox {
     clearTimeout(this.timer)
     this.timer = undefined
     this.scheduleRetry(this.isOffline ? this.retryMs : MAX_RETRY_MS)
-    this.retryMs = this.isOffline ? Math.min(2 * this.retryMs, MAX_RETRY_MS) : FIRST_RETRY_MS
+    this.retryMs = this.isOffline ? Math.min(2 * this.retryMs, MAX_RETRY_MS) : INITIAL_RETRY_MS
   }
 
   private async sendAll(): Promise<void> {
     do await this.store.update(resolveLateReferences)
     while (await this.sendNext())
-    const isBlocked = this.isOffline || this.isSignedOut || this.isPaused || !findNext(this.pending)
+    const isBlocked = this.isOffline || this.isSignedOut || this.isPaused || !findNextToSend(this.pending)
     const unmarked = this.pending.filter(({ hasWaited }) => !hasWaited)
     if (isBlocked && unmarked.length > 0) await this.modify(unmarked, { hasWaited: true })
     this.host.onChange()
@@ -152,38 +152,38 @@ export class Outbox {
 
   /** Returns whether to go on. */
   private async sendNext(): Promise<boolean> {
-    const entry = this.isPaused ? undefined : findNext(this.pending)
-    const delivery = entry && (await deliver(entry, this.host))
+    const entry = this.isPaused ? undefined : findNextToSend(this.pending)
+    const delivery = entry && (await deliverEntry(entry, this.host))
     this.isOffline = delivery?.kind === 'unavailable'
     this.isIntercepted = delivery?.kind === 'unavailable' && delivery.isIntercepted
     this.isSignedOut = delivery?.kind === 'signedOut'
     if (entry && delivery?.kind === 'failed') {
       const failures = { count: (entry.failures?.count ?? 0) + 1, at: Date.now(), reason: delivery.reason }
       await this.modify([entry], { failures, hasWaited: true })
-      this.isOffline = !isStuck({ ...entry, failures })
+      this.isOffline = !isStuckEntry({ ...entry, failures })
       return !this.isOffline
     }
     if (!entry || delivery?.kind !== 'settled') return false
-    this.retryMs = FIRST_RETRY_MS
+    this.retryMs = INITIAL_RETRY_MS
     await this.record(entry, delivery.outcome)
     return true
   }
 
-  private async record(entry: Entry, outcome: Outcome): Promise<void> {
+  private async record(entry: OutboxEntry, outcome: EntryOutcome): Promise<void> {
     const { key } = entry
     const listener = this.listeners.get(key)
     const isLate = listener?.onWait === undefined
-    if (isLate || !findTextError(outcome)) return this.store.update(all => settle(all, key, outcome, isLate))
+    if (isLate || !findTextError(outcome)) return this.store.update(all => recordOutcome(all, key, outcome, isLate))
     // The text of this addition is still in its field, and the error is shown there.
     this.listeners.delete(key)
     listener?.resolve({ ...entry, outcome })
-    await this.store.update(all => discard(all, [key]))
+    await this.store.update(all => discardEntries(all, [key]))
   }
 
-  private modify(entries: readonly Entry[], change: Partial<Entry>): Promise<void> {
+  private modify(entries: readonly OutboxEntry[], change: Partial<OutboxEntry>): Promise<void> {
     const keys = new Set(entries.map(({ key }) => key))
     return this.store.update(all =>
-      all.map(entry => (keys.has(entry.key) && isPending(entry) ? { ...entry, ...change } : entry))
+      all.map(entry => (keys.has(entry.key) && isPendingEntry(entry) ? { ...entry, ...change } : entry))
     )
   }
 
@@ -193,13 +193,13 @@ export class Outbox {
     this.entries = this.store.entries.filter(({ account }) => account === this.account)
     // An entry that has vanished is not counted: it may have been discarded.
     for (const entry of this.entries) {
-      if (!wasPending.has(entry.key) || isPending(entry) || !entry.hasWaited) continue
+      if (!wasPending.has(entry.key) || isPendingEntry(entry) || !entry.hasWaited) continue
       this.sent += 1
       if (isReceipt(entry)) this.saved += 1
     }
     for (const [key, { resolve }] of this.listeners) {
-      const entry = this.entries.find(one => one.key === key)
-      if (!entry || !isPending(entry)) {
+      const entry = this.entries.find(candidate => candidate.key === key)
+      if (!entry || !isPendingEntry(entry)) {
         this.listeners.delete(key)
         resolve(entry)
       } else if (entry.hasWaited) this.notifyWaiting(key)

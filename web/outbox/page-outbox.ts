@@ -1,46 +1,50 @@
-import { accountOfPage, isSharedComputer, signIn, takeToken } from '../shared/account.ts'
+import { getPageAccountId, isSharedComputer, redirectToLogin, updateCsrfToken } from '../shared/account.ts'
 import type { ListCopy } from './effects.ts'
-import { type Entry, isReceipt } from './entry.ts'
-import { MAX_PENDING, Outbox } from './outbox.ts'
-import { EntryStore } from './storage.ts'
+import { isReceipt, type OutboxEntry } from './entry.ts'
+import { MAX_PENDING_ENTRIES, Outbox } from './outbox.ts'
+import { OutboxStore } from './storage.ts'
 
 /** The account of entries that were made with a guest link. The link itself is their `list`. */
-const GUEST = 'guest'
+const GUEST_ACCOUNT = 'guest'
 /** Other tabs may show an older copy of a list for this long. */
-const KEEP_RECEIPTS_MS = 7 * 24 * 60 * 60_000
+const RECEIPT_RETENTION_MS = 7 * 24 * 60 * 60_000
 
 const listeners: (() => void)[] = []
 
 /** Calls `listener` whenever the outbox's entries or its state may have changed. */
 export const onOutboxChange = (listener: () => void): void => void listeners.push(listener)
 
-export const store = new EntryStore(isSharedComputer())
+export const entryStore = new OutboxStore(isSharedComputer())
 
 /** The outbox of the page's account, or of guests. */
-export const outbox = new Outbox(document.querySelector('guest-list') ? GUEST : accountOfPage(), store, {
-  getToken: () => document.querySelector<HTMLInputElement>('input[name="csrf_token"]')?.value ?? '',
-  setToken: takeToken,
-  onSignedOut() {
-    // Only a list's page goes to the login by itself.
-    if (document.querySelector('item-list')) goToLogin()
-  },
-  onChange() {
-    if (outbox.isOffline) void sendInBackground()
-    for (const listener of listeners) listener()
+export const outbox = new Outbox(
+  document.querySelector('guest-list') ? GUEST_ACCOUNT : getPageAccountId(),
+  entryStore,
+  {
+    getToken: () => document.querySelector<HTMLInputElement>('input[name="csrf_token"]')?.value ?? '',
+    setToken: updateCsrfToken,
+    onSignedOut() {
+      // Only a list's page goes to the login by itself.
+      if (document.querySelector('item-list')) goToLogin()
+    },
+    onChange() {
+      if (outbox.isOffline) void sendInBackground()
+      for (const listener of listeners) listener()
+    }
   }
-})
+)
 
 /** Whether leaving the page would lose a change or a notice. */
-export const hasUnstoredEntries = (): boolean => !store.volatile.every(isReceipt)
+export const hasUnstoredEntries = (): boolean => !entryStore.volatile.every(isReceipt)
 
 /** The login says whether something waits for it. Where somebody else is signed in, the next page does. */
 export function goToLogin(): void {
-  removeEventListener('beforeunload', confirmLeaving)
-  signIn(outbox.pending.length > 0 ? !hasUnstoredEntries() : undefined)
+  removeEventListener('beforeunload', confirmUnload)
+  redirectToLogin(outbox.pending.length > 0 ? !hasUnstoredEntries() : undefined)
 }
 
 /** Makes the browser ask before it leaves a page whose unsent changes exist only in memory. */
-function confirmLeaving(event: BeforeUnloadEvent): void {
+function confirmUnload(event: BeforeUnloadEvent): void {
   if (outbox.pending.every(({ id }) => id !== undefined)) return
   event.preventDefault()
   // Chrome before 119 ignores `preventDefault`.
@@ -60,27 +64,32 @@ export const isCachedPage = (): boolean => document.body.dataset.saved !== undef
 /** When this page, or the cached one that it is, was requested. */
 export const pageRequestedAt = Number(document.body.dataset.saved ?? Date.now() - performance.now())
 
-export const deleteReceipts = (isObsolete: (receipt: Entry, index: number, all: Entry[]) => boolean): Promise<void> =>
-  store.update(entries => {
+export const deleteReceipts = (
+  isObsolete: (receipt: OutboxEntry, index: number, all: OutboxEntry[]) => boolean
+): Promise<void> =>
+  entryStore.update(entries => {
     const obsolete = new Set(entries.filter(isReceipt).filter(isObsolete))
     return entries.filter(entry => !obsolete.has(entry))
   })
 
 /** Deletes the receipts that no copy of this list needs any more, and those of other accounts, whose copies are gone. */
 export function pruneReceipts({ paths, requestedAt }: ListCopy): Promise<void> {
-  const isOfOther = ({ account }: Entry) => outbox.account !== GUEST && ![GUEST, outbox.account].includes(account)
-  const isOld = ({ list, outcome }: Entry) =>
-    paths.includes(list) && Number(outcome?.at) < requestedAt - KEEP_RECEIPTS_MS
-  return deleteReceipts((entry, index, all) => isOfOther(entry) || isOld(entry) || index < all.length - MAX_PENDING)
+  const isOtherAccount = ({ account }: OutboxEntry) =>
+    outbox.account !== GUEST_ACCOUNT && ![GUEST_ACCOUNT, outbox.account].includes(account)
+  const isOld = ({ list, outcome }: OutboxEntry) =>
+    paths.includes(list) && Number(outcome?.at) < requestedAt - RECEIPT_RETENTION_MS
+  return deleteReceipts(
+    (entry, index, all) => isOtherAccount(entry) || isOld(entry) || index < all.length - MAX_PENDING_ENTRIES
+  )
 }
 
 /** Sends what waits: now, and whenever there may be a connection again. */
 export function startOutbox(): void {
   if (!outbox.account) return
-  if (isSharedComputer()) addEventListener('beforeunload', confirmLeaving)
+  if (isSharedComputer()) addEventListener('beforeunload', confirmUnload)
   const send = () => {
     // Sending may have to wait for another tab's lock.
-    void store.read()
+    void entryStore.read()
     if (!document.hidden) void outbox.send()
   }
   send()

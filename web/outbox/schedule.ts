@@ -1,12 +1,12 @@
 // Which entry is sent next, and which wait for the user.
 
-import { mustFollow } from './dependencies.ts'
-import type { Entry } from './entry.ts'
+import { mustBeSentAfter } from './dependencies.ts'
+import type { OutboxEntry } from './entry.ts'
 
 /** Older entries are sent only after confirmation: somebody else may have bought the same meanwhile. */
 const HOLD_AFTER_MS = 12 * 60 * 60_000
 const FAILURES_UNTIL_STUCK = 3
-const FIRST_STUCK_DELAY_MS = 5_000
+const INITIAL_STUCK_DELAY_MS = 5_000
 const MAX_STUCK_DELAY_MS = 60_000
 /** Each retry of a picture may cost mobile data. */
 const MAX_UPLOAD_DELAY_MS = 60 * 60_000
@@ -14,23 +14,24 @@ const MAX_UPLOAD_DELAY_MS = 60 * 60_000
 /** The device's clock may have been set back. */
 const elapsedSince = (time: number): number => Math.abs(Date.now() - time)
 
-export const isHeld = ({ at }: Entry): boolean => elapsedSince(at) > HOLD_AFTER_MS
+export const isHeldForConfirmation = ({ at }: OutboxEntry): boolean => elapsedSince(at) > HOLD_AFTER_MS
 
 /** The entry keeps failing while the application is reachable. It is retried rarely, and lets other items pass. */
-export const isStuck = ({ failures }: Entry): boolean => (failures?.count ?? 0) >= FAILURES_UNTIL_STUCK
+export const isStuckEntry = ({ failures }: OutboxEntry): boolean => (failures?.count ?? 0) >= FAILURES_UNTIL_STUCK
 
-function isDue(entry: Entry): boolean {
+function isDue(entry: OutboxEntry): boolean {
   const { failures, file } = entry
-  if (!failures || !isStuck(entry)) return true
-  const delayMs = FIRST_STUCK_DELAY_MS * 2 ** (failures.count - FAILURES_UNTIL_STUCK)
+  if (!failures || !isStuckEntry(entry)) return true
+  const delayMs = INITIAL_STUCK_DELAY_MS * 2 ** (failures.count - FAILURES_UNTIL_STUCK)
   return elapsedSince(failures.at) >= Math.min(delayMs, file ? MAX_UPLOAD_DELAY_MS : MAX_STUCK_DELAY_MS)
 }
 
 /** The oldest entry that can be sent without overtaking another one for the same item. */
-export function findNext(pending: readonly Entry[]): Entry | undefined {
-  const skipped: Entry[] = []
+export function findNextToSend(pending: readonly OutboxEntry[]): OutboxEntry | undefined {
+  const skipped: OutboxEntry[] = []
   for (const entry of pending) {
-    if (!isHeld(entry) && isDue(entry) && !skipped.some(earlier => mustFollow(entry, earlier))) return entry
+    if (!isHeldForConfirmation(entry) && isDue(entry) && !skipped.some(earlier => mustBeSentAfter(entry, earlier)))
+      return entry
     skipped.push(entry)
   }
   return undefined

@@ -1,18 +1,18 @@
-import { endsSession } from '../shared/account.ts'
+import { isSessionEndingPath } from '../shared/account.ts'
 import { sleep } from '../shared/request.ts'
 import { isReceipt } from './entry.ts'
-import { deleteReceipts, outbox, store } from './page-outbox.ts'
+import { deleteReceipts, entryStore, outbox } from './page-outbox.ts'
 
 /** How long signing out waits for the outbox. */
 const SEND_TIMEOUT_MS = 5_000
 
-const mayHaveEntries = (): boolean => store.hasReadFailed || !store.entries.every(isReceipt)
+const mayHaveEntries = (): boolean => entryStore.hasReadFailed || !entryStore.entries.every(isReceipt)
 
 /** Sends the outbox before signing out. If entries remain, the first press only warns that they stay on this device. */
-async function leave(form: HTMLFormElement): Promise<void> {
+async function signOut(form: HTMLFormElement): Promise<void> {
   await Promise.race([outbox.send(), sleep(SEND_TIMEOUT_MS)])
   const warning = form.querySelector<HTMLElement>('[data-waiting]')
-  await store.read()
+  await entryStore.read()
   if (warning?.hidden && !outbox.entries.every(isReceipt)) {
     warning.hidden = false
     return
@@ -28,15 +28,15 @@ async function leave(form: HTMLFormElement): Promise<void> {
 
 addEventListener('submit', event => {
   const form = event.target as HTMLFormElement
-  if (event.defaultPrevented || !endsSession(form.getAttribute('action') ?? '')) return
+  if (event.defaultPrevented || !isSessionEndingPath(form.getAttribute('action') ?? '')) return
   event.preventDefault()
-  void leave(form)
+  void signOut(form)
 })
 
 /** The login page says that changes are waiting. This corrects it if none are left. */
-const promise = document.querySelector<HTMLElement>('[data-gone]')
-if (promise) {
-  void store.read().then(() => {
-    if (!mayHaveEntries()) promise.textContent = promise.dataset.gone ?? ''
+const waitingNotice = document.querySelector<HTMLElement>('[data-gone]')
+if (waitingNotice) {
+  void entryStore.read().then(() => {
+    if (!mayHaveEntries()) waitingNotice.textContent = waitingNotice.dataset.gone ?? ''
   })
 }

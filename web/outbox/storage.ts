@@ -1,41 +1,41 @@
-import { Database } from './database.ts'
-import { type Entry, isPending, isReceipt } from './entry.ts'
+import { OutboxDatabase } from './database.ts'
+import { isPendingEntry, isReceipt, type OutboxEntry } from './entry.ts'
 
-type Entries = readonly Entry[]
+type Entries = readonly OutboxEntry[]
 /** By key. Null stands for a deletion. */
-type Writes = Map<string, Entry | null>
+type Writes = Map<string, OutboxEntry | null>
 
 /** Release 1.0 knows no receipts. It ignores a refused entry of another account, so they are stored as that. */
 const RECEIPT_PREFIX = 'receipt:'
 
-const toRecord = (entry: Entry): Entry =>
+const toRecord = (entry: OutboxEntry): OutboxEntry =>
   isReceipt(entry) ? { ...entry, account: RECEIPT_PREFIX + entry.account, refusal: '' } : entry
 
-function fromRecord(record: Entry): Entry {
+function fromRecord(record: OutboxEntry): OutboxEntry {
   if (!record.account.startsWith(RECEIPT_PREFIX)) return record
   const { refusal: _, ...entry } = record
   return { ...entry, account: record.account.slice(RECEIPT_PREFIX.length) }
 }
 
 /** An entry only moves on: from pending to rejected, and from either to accepted. */
-const progressOf = (entry: Entry): number => (entry.outcome?.isAccepted ? 2 : Number(!isPending(entry)))
+const getProgress = (entry: OutboxEntry): number => (entry.outcome?.isAccepted ? 2 : Number(!isPendingEntry(entry)))
 
 /** Applies writes that were not stored to the records, unless another tab has moved an entry further or removed it. */
 function merge(stored: Entries, writes: Writes): Entries {
-  const merged = new Map<string, Entry>()
+  const merged = new Map<string, OutboxEntry>()
   for (const entry of stored) if (!merged.has(entry.key)) merged.set(entry.key, entry)
   for (const [key, write] of writes) {
     const entry = merged.get(key)
     if (!write) merged.delete(key)
     else if (!entry) {
       if (write.id === undefined) merged.set(key, write)
-    } else if (progressOf(write) >= progressOf(entry)) merged.set(key, { ...write, id: entry.id })
+    } else if (getProgress(write) >= getProgress(entry)) merged.set(key, { ...write, id: entry.id })
   }
   return Array.from(merged.values())
 }
 
 /** The records to write, and those to delete, in order to turn `stored` into `wanted`. */
-function compare(stored: Entries, wanted: Entries): { changed: Entries; deleted: Entries } {
+function diffEntries(stored: Entries, wanted: Entries): { changed: Entries; deleted: Entries } {
   const [unchanged, ids] = [new Set(stored), new Set(wanted.map(({ id }) => id))]
   return { changed: wanted.filter(entry => !unchanged.has(entry)), deleted: stored.filter(({ id }) => !ids.has(id)) }
 }
@@ -44,11 +44,11 @@ function compare(stored: Entries, wanted: Entries): { changed: Entries; deleted:
  * The entries of all accounts on this device, which tabs and the service worker share. A failed read leaves what was read
  * before. A failed write stays in memory, and is tried again with every later operation.
  */
-export class EntryStore {
+export class OutboxStore {
   hasReadFailed = false
-  private readonly isShared: boolean
+  private readonly isSharedComputer: boolean
   private readonly listeners: (() => void)[] = []
-  private readonly database = new Database()
+  private readonly database = new OutboxDatabase()
   private readonly channel =
     typeof BroadcastChannel === 'undefined' ? undefined : new BroadcastChannel('carrinho-outbox')
   private stored: Entries = []
@@ -62,8 +62,8 @@ export class EntryStore {
    * @param isShared keeps new entries and all receipts in memory. Entries that an earlier session stored are still read, and stay
    * stored until they are sent or discarded.
    */
-  constructor(isShared = false) {
-    this.isShared = isShared
+  constructor(isSharedComputer = false) {
+    this.isSharedComputer = isSharedComputer
     this.channel?.addEventListener('message', () => {
       this.isOutdated = true
       void this.read()
@@ -76,7 +76,7 @@ export class EntryStore {
   }
 
   /** The last read failed, and the records may have changed since the one before. */
-  get isUnknown(): boolean {
+  get isStateUnknown(): boolean {
     return this.hasReadFailed && this.isOutdated
   }
 
@@ -85,7 +85,9 @@ export class EntryStore {
     const known = merge(this.stored, this.unstored)
     return [
       ...known,
-      ...[...this.adding].flatMap(([key, entry]) => (known.some(one => one.key === key) ? [] : (entry ?? [])))
+      ...[...this.adding].flatMap(([key, entry]) =>
+        known.some(candidate => candidate.key === key) ? [] : (entry ?? [])
+      )
     ]
   }
 
@@ -99,14 +101,14 @@ export class EntryStore {
   }
 
   get needsRetry(): boolean {
-    return !this.database.isDisabled && (this.hasReadFailed || (this.unstored.size > 0 && !this.isShared))
+    return !this.database.isDisabled && (this.hasReadFailed || (this.unstored.size > 0 && !this.isSharedComputer))
   }
 
   /** Starts the write at once, as the page may be closing, unless that would overtake an entry that is not stored. */
-  add(entry: Entry): Promise<void> {
+  add(entry: OutboxEntry): Promise<void> {
     this.adding.set(entry.key, entry)
     const writing =
-      !this.isShared &&
+      !this.isSharedComputer &&
       this.volatile.length === 0 &&
       this.database.transact('readwrite', async transaction => {
         const id = transaction.store.add(entry)
@@ -139,7 +141,7 @@ export class EntryStore {
         const stored = (await store.getAll()).map(fromRecord)
         const all = change(merge(stored, this.unstored))
         const wanted = all.filter(entry => this.mayStore(entry))
-        const { changed, deleted } = compare(stored, wanted)
+        const { changed, deleted } = diffEntries(stored, wanted)
         const [ids] = await Promise.all([
           Promise.all(changed.map(entry => store.put(toRecord(entry)))),
           ...deleted.map(({ id }) => store.delete(id as number))
@@ -156,8 +158,8 @@ export class EntryStore {
     })
   }
 
-  private mayStore(entry: Entry): boolean {
-    return !this.isShared || (entry.id !== undefined && !isReceipt(entry))
+  private mayStore(entry: OutboxEntry): boolean {
+    return !this.isSharedComputer || (entry.id !== undefined && !isReceipt(entry))
   }
 
   /** A full storage can still be read, and still deletes. */
@@ -166,10 +168,10 @@ export class EntryStore {
     if (records) this.stored = records.map(fromRecord)
     this.hasReadFailed = !records && !this.database.isDisabled
     this.isOutdated &&= this.hasReadFailed
-    const { changed, deleted } = compare(this.stored, change(merge(this.stored, this.unstored)))
+    const { changed, deleted } = diffEntries(this.stored, change(merge(this.stored, this.unstored)))
     this.unstored = new Map([
       ...deleted.map(({ key }): [string, null] => [key, null]),
-      ...changed.map((entry): [string, Entry] => [entry.key, entry])
+      ...changed.map((entry): [string, OutboxEntry] => [entry.key, entry])
     ])
     if (deleted.length === 0) return
     await this.database.transact('readwrite', ({ store }) =>

@@ -1,4 +1,4 @@
-export function make<Tag extends keyof HTMLElementTagNameMap>(
+export function createElement<Tag extends keyof HTMLElementTagNameMap>(
   tag: Tag,
   className = '',
   text = ''
@@ -7,8 +7,8 @@ export function make<Tag extends keyof HTMLElementTagNameMap>(
 }
 
 /** A button that submits no form. */
-export function makeButton(className: string, text: string, onClick: () => void): HTMLButtonElement {
-  const button = Object.assign(make('button', className, text), { type: 'button' })
+export function createPlainButton(className: string, text: string, onClick: () => void): HTMLButtonElement {
+  const button = Object.assign(createElement('button', className, text), { type: 'button' })
   button.addEventListener('click', onClick)
   return button
 }
@@ -19,10 +19,10 @@ export function setText(element: Element | null, text: string): void {
 }
 
 /** Like `querySelector`, but throws if nothing matches. */
-export function get<E extends Element = HTMLElement>(within: ParentNode, selector: string): E {
-  const found = within.querySelector<E>(selector)
+export function queryRequired<E extends Element = HTMLElement>(parent: ParentNode, selector: string): E {
+  const found = parent.querySelector<E>(selector)
   if (!found) throw new Error(`the page has no ${selector}`)
   return found
 }
 
-export const parsePage = (html: string): Document => new DOMParser().parseFromString(html, 'text/html')
+export const parseHtmlPage = (html: string): Document => new DOMParser().parseFromString(html, 'text/html')

@@ -1,5 +1,5 @@
 /** A UUID by hand: `crypto.randomUUID` does not exist on plain http, where this is often served. */
-export function mintKey(): string {
+export function generateIdempotencyKey(): string {
   const bytes = crypto.getRandomValues(new Uint8Array(16))
   bytes[6] = ((bytes[6] ?? 0) & 0x0f) | 0x40
   bytes[8] = ((bytes[8] ?? 0) & 0x3f) | 0x80

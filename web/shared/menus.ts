@@ -3,8 +3,9 @@
  * elsewhere. A tap on a row that closes a menu, or an item's panel, does nothing else.
  */
 
-const closeMenus = (isOver: (menu: Element) => boolean): void => {
-  for (const menu of document.querySelectorAll('details.menu[open]')) if (isOver(menu)) menu.removeAttribute('open')
+const closeMenus = (shouldClose: (menu: Element) => boolean): void => {
+  for (const menu of document.querySelectorAll('details.menu[open]'))
+    if (shouldClose(menu)) menu.removeAttribute('open')
 }
 
 /** The tap began on a row while a menu or panel was open. Noted at pointerdown, as they close before the click. */
@@ -29,8 +30,8 @@ addEventListener(
   true
 )
 
-for (const gone of ['click', 'focusin']) {
-  addEventListener(gone, ({ target }) => closeMenus(menu => !menu.contains(target as Node)), true)
+for (const eventType of ['click', 'focusin']) {
+  addEventListener(eventType, ({ target }) => closeMenus(menu => !menu.contains(target as Node)), true)
 }
 
 addEventListener('keydown', ({ key }) => {

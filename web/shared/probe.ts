@@ -1,4 +1,4 @@
-import { fetchText, isOurError, isOutage, isSignedOut, readJson } from './request.ts'
+import { fetchText, isAppError, isOutageResponse, isSignedOutResponse, readAppJson } from './request.ts'
 
 const TIMEOUT_MS = 8_000
 
@@ -20,8 +20,8 @@ export async function probeSite(): Promise<{ state: SiteState; lists?: ListVersi
     timeoutMs: TIMEOUT_MS
   })
   if (!response) return { state: 'unavailable' }
-  const { lists } = readJson(response)
+  const { lists } = readAppJson(response)
   if (Array.isArray(lists)) return { state: 'signedIn', lists }
-  if (isSignedOut(response)) return { state: 'signedOut' }
-  return { state: isOutage(response) || isOurError(response) ? 'unavailable' : 'intercepted' }
+  if (isSignedOutResponse(response)) return { state: 'signedOut' }
+  return { state: isOutageResponse(response) || isAppError(response) ? 'unavailable' : 'intercepted' }
 }

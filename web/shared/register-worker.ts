@@ -4,18 +4,20 @@ import { isSharedComputer } from './account.ts'
  * Registers the service worker, if the browser offers one: it needs HTTPS or localhost. A shared computer gets none.
  * @param fetchRest fetches the scripts that the page otherwise loads on demand, so that they are cached too
  */
-export async function keepListsHere(fetchRest: () => Promise<unknown>): Promise<void> {
+export async function registerServiceWorker(loadLazyScripts: () => Promise<unknown>): Promise<void> {
   if (!('serviceWorker' in navigator) || isSharedComputer()) return
   const { serviceWorker } = navigator
-  const hasBegun = new Promise(begin => serviceWorker.addEventListener('controllerchange', begin, { once: true }))
+  const controllerChanged = new Promise(resolve =>
+    serviceWorker.addEventListener('controllerchange', resolve, { once: true })
+  )
   if (!(await serviceWorker.register('/worker.js'))) return
   if (!serviceWorker.controller) {
     // The worker's own claim misses a page that was still loading then, and a hard reload bypasses the worker.
     const { active } = await serviceWorker.ready
     active?.postMessage('claim')
-    await hasBegun
+    await controllerChanged
   }
-  await fetchRest()
+  await loadLazyScripts()
   const [page] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[]
   if (page && page.workerStart > 0) return
   // This page, and what it uses, came before there was a worker.

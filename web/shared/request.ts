@@ -1,4 +1,4 @@
-export type Json = Record<string, unknown>
+export type JsonObject = Record<string, unknown>
 
 /** A response that was read to its end. */
 export interface TextResponse {
@@ -49,41 +49,41 @@ export async function readResponse(response: Response): Promise<TextResponse> {
 }
 
 /** Returns the application's response. Undefined means that the outcome is unknown, and the request may be retried. */
-export async function requestSite(url: string, options: RequestOptions): Promise<TextResponse | undefined> {
+export async function fetchFromApp(url: string, options: RequestOptions): Promise<TextResponse | undefined> {
   const response = await fetchText(url, options)
-  return response && (isOurPage(response) || hasOurJson(response)) && !isOutage(response) ? response : undefined
+  return response && (isAppPage(response) || hasAppJson(response)) && !isOutageResponse(response) ? response : undefined
 }
 
 /** Some CDNs set `X-Served-By` as well, so the body has to be ours, too. */
-export const isOurPage = ({ headers, text }: TextResponse): boolean =>
+export const isAppPage = ({ headers, text }: TextResponse): boolean =>
   headers.has('x-served-by') && /<body [^>]*data-lang="/.test(text)
 
-const hasOurJson = (response: TextResponse): boolean => Object.keys(readJson(response)).length > 0
+const hasAppJson = (response: TextResponse): boolean => Object.keys(readAppJson(response)).length > 0
 
 /** Empty unless the body is a JSON object with our header. The caller must check for the members that it expects. */
-export function readJson({ headers, text }: TextResponse): Json {
+export function readAppJson({ headers, text }: TextResponse): JsonObject {
   try {
     const json: unknown = headers.has('x-served-by') && JSON.parse(text)
-    return typeof json === 'object' && json !== null ? (json as Json) : {}
+    return typeof json === 'object' && json !== null ? (json as JsonObject) : {}
   } catch {
     return {}
   }
 }
 
 /** Whether the application, or a proxy that cannot reach it, reports an outage. A proxy's login page is none. */
-export function isOutage(response: TextResponse): boolean {
+export function isOutageResponse(response: TextResponse): boolean {
   const { status } = response
   if (status >= 502 && status <= 504) return true
-  return (status === 404 || status >= 500) && !isOurPage(response) && !isOurError(response)
+  return (status === 404 || status >= 500) && !isAppPage(response) && !isAppError(response)
 }
 
 /** Each of our JSON errors has a code, and a request id or a form token. */
-export function isOurError(response: TextResponse): boolean {
-  const { error, requestId, csrfToken } = readJson(response)
+export function isAppError(response: TextResponse): boolean {
+  const { error, requestId, csrfToken } = readAppJson(response)
   return typeof error === 'string' && typeof (requestId ?? csrfToken) === 'string'
 }
 
-export const isSignedOut = (response: TextResponse): boolean =>
+export const isSignedOutResponse = (response: TextResponse): boolean =>
   response.status === 401
-    ? readJson(response).error === 'unauthenticated'
-    : response.redirectedTo === '/login' && isOurPage(response)
+    ? readAppJson(response).error === 'unauthenticated'
+    : response.redirectedTo === '/login' && isAppPage(response)

@@ -1,13 +1,13 @@
 /** The longest side in pixels, as the server stores pictures. */
-const side = 1600
-const quality = 0.85
+const MAX_SIDE_PX = 1600
+const JPEG_QUALITY = 0.85
 
 /** Scales a picture down to an upright JPEG. Returns the file itself if it is small already, or unreadable. */
-export async function shrink(file: File): Promise<Blob> {
+export async function resizeImage(file: File): Promise<Blob> {
   try {
     // Throws in old browsers and for unknown formats. The server then scales the picture, or refuses it.
     const image = await createImageBitmap(file, { imageOrientation: 'from-image' })
-    const scale = Math.min(1, side / Math.max(image.width, image.height))
+    const scale = Math.min(1, MAX_SIDE_PX / Math.max(image.width, image.height))
     const canvas = document.createElement('canvas')
     canvas.width = Math.max(1, Math.round(image.width * scale))
     canvas.height = Math.max(1, Math.round(image.height * scale))
@@ -16,8 +16,8 @@ export async function shrink(file: File): Promise<Blob> {
     context.fillStyle = '#fff'
     context.fillRect(0, 0, canvas.width, canvas.height)
     context.drawImage(image, 0, 0, canvas.width, canvas.height)
-    const small = await new Promise<Blob | null>(resolve => canvas.toBlob(resolve, 'image/jpeg', quality))
-    return small && (scale < 1 || small.size < file.size) ? small : file
+    const resized = await new Promise<Blob | null>(resolve => canvas.toBlob(resolve, 'image/jpeg', JPEG_QUALITY))
+    return resized && (scale < 1 || resized.size < file.size) ? resized : file
   } catch {
     return file
   }

@@ -1,49 +1,59 @@
 import type { Store } from '../../open-store.ts'
 import type { DbSession } from '../../store/db-session.ts'
-import { type Belonging, ofAccount, ofList } from '../../store/tables.ts'
-import { clearInBackground, clearWithin } from './purge.ts'
-import type { Key, Row } from './queries.ts'
+import { ACCOUNT_TABLES, LIST_TABLES, type OwnedTable } from '../../store/tables.ts'
+import { purgeAccountWithin, purgeAccountWithRetry } from './purge.ts'
+import type { OwnedRow, RowKey } from './queries.ts'
 
 /** Rows read at a time, and sent part after part. */
-const PART_SIZE = 500
+const EXPORT_BATCH_ROWS = 500
 /** Longest that one part may take. */
-const PART_MS = 8000
+const EXPORT_BATCH_TIMEOUT_MS = 8000
 /** How long the request itself spends deleting: less than balancers wait for an answer. */
-const AT_ONCE_MS = 800
+const INLINE_PURGE_MS = 800
 
-type CopiedRow = Record<string, unknown>
+type ExportedRow = Record<string, unknown>
 
-export type AccountData = ReturnType<typeof accountDataRules>
+export type AccountDataService = ReturnType<typeof createAccountDataService>
 
-export function accountDataRules(store: Store) {
-  const { belongings, history } = store
+export function createAccountDataService(store: Store) {
+  const { accountData, history } = store
 
   /** Pages of what an account or a list has; each is read when the one before was taken. */
-  async function* pages(db: DbSession, one: Belonging, owner: number): AsyncGenerator<CopiedRow[], void> {
-    let after: Key | undefined
+  async function* readBatches(db: DbSession, table: OwnedTable, ownerId: number): AsyncGenerator<ExportedRow[], void> {
+    let after: RowKey | undefined
     while (true) {
-      const { rows, last, hasMore } = await belongings.read(db.next(PART_MS), one, owner, after, PART_SIZE)
-      const page = rows.map(readable)
-      const details = page.flatMap(({ detail }) => (typeof detail === 'object' && detail ? [detail] : []))
-      await history.fillMemberNames(db.next(PART_MS), details)
-      if (page.length > 0) yield page
+      const { rows, last, hasMore } = await accountData.readBatch(
+        db.withNewDeadline(EXPORT_BATCH_TIMEOUT_MS),
+        table,
+        ownerId,
+        after,
+        EXPORT_BATCH_ROWS
+      )
+      const batch = rows.map(toExportedRow)
+      const details = batch.flatMap(({ detail }) => (typeof detail === 'object' && detail ? [detail] : []))
+      await history.fillMemberNames(db.withNewDeadline(EXPORT_BATCH_TIMEOUT_MS), details)
+      if (batch.length > 0) yield batch
       if (!hasMore) return
       after = last
     }
   }
 
   /** The pages of several owners in turn. */
-  async function* pagesOfAll(db: DbSession, one: Belonging, owners: number[]): AsyncGenerator<CopiedRow[], void> {
-    for (const owner of owners) yield* pages(db, one, owner)
+  async function* readBatchesForOwners(
+    db: DbSession,
+    table: OwnedTable,
+    ownerIds: number[]
+  ): AsyncGenerator<ExportedRow[], void> {
+    for (const ownerId of ownerIds) yield* readBatches(db, table, ownerId)
   }
 
   /** `,"name":[…]`, never held whole. */
-  async function* section(name: string, all: AsyncIterable<CopiedRow[]>): AsyncGenerator<string, void> {
+  async function* streamJsonArray(name: string, batches: AsyncIterable<ExportedRow[]>): AsyncGenerator<string, void> {
     yield `,\n${JSON.stringify(name)}:[`
-    let between = '\n'
-    for await (const rows of all) {
-      yield between + rows.map(row => JSON.stringify(row)).join(',\n')
-      between = ',\n'
+    let separator = '\n'
+    for await (const rows of batches) {
+      yield separator + rows.map(row => JSON.stringify(row)).join(',\n')
+      separator = ',\n'
     }
     yield ']'
   }
@@ -53,45 +63,49 @@ export function accountDataRules(store: Store) {
      * All that is known of an account as one JSON object, part after part. The first is read before anything is sent; should
      * the database go away half-way, it ends without its end.
      */
-    async *copyOf(db: DbSession, accountId: number, at: Date): AsyncGenerator<string, void> {
+    async *exportJson(db: DbSession, accountId: number, exportedAt: Date): AsyncGenerator<string, void> {
       const identity = await store.accounts.findIdentity(db, accountId)
-      yield `{"madeAt":${JSON.stringify(at.toISOString())},\n"account":${JSON.stringify({ id: accountId, ...identity })}`
-      const lists: number[] = []
-      for (const one of ofAccount) {
-        const noted = one.name !== 'lists' ? pages(db, one, accountId) : noting(pages(db, one, accountId), lists)
-        yield* section(one.name, noted)
+      yield `{"madeAt":${JSON.stringify(exportedAt.toISOString())},\n"account":${JSON.stringify({ id: accountId, ...identity })}`
+      const listIds: number[] = []
+      for (const table of ACCOUNT_TABLES) {
+        const batches =
+          table.name !== 'lists'
+            ? readBatches(db, table, accountId)
+            : collectIds(readBatches(db, table, accountId), listIds)
+        yield* streamJsonArray(table.name, batches)
       }
-      for (const one of ofList) yield* section(one.name, pagesOfAll(db, one, lists))
+      for (const table of LIST_TABLES) yield* streamJsonArray(table.name, readBatchesForOwners(db, table, listIds))
       yield '}\n'
     },
 
     /** Deletes a closed account's data: at once if there is little, otherwise in the background. */
-    async clear(db: DbSession, accountId: number, failed: (error: unknown) => void): Promise<void> {
-      if (!(await clearWithin(store, db, accountId, AT_ONCE_MS))) clearInBackground(store, accountId).catch(failed)
+    async purge(db: DbSession, accountId: number, onError: (error: unknown) => void): Promise<void> {
+      if (!(await purgeAccountWithin(store, db, accountId, INLINE_PURGE_MS)))
+        purgeAccountWithRetry(store, accountId).catch(onError)
     },
 
-    countItems: (db: DbSession, accountId: number): Promise<number> => belongings.countItems(db, accountId)
+    countItems: (db: DbSession, accountId: number): Promise<number> => accountData.countItems(db, accountId)
   }
 }
 
-async function* noting(all: AsyncIterable<CopiedRow[]>, ids: number[]): AsyncGenerator<CopiedRow[], void> {
-  for await (const rows of all) {
+async function* collectIds(batches: AsyncIterable<ExportedRow[]>, ids: number[]): AsyncGenerator<ExportedRow[], void> {
+  for await (const rows of batches) {
     for (const { id } of rows) ids.push(Number(id))
     yield rows
   }
 }
 
 /** Turns timestamps into ISO dates, and stored JSON into objects. */
-const readable = (row: Row): CopiedRow =>
+const toExportedRow = (row: OwnedRow): ExportedRow =>
   Object.fromEntries(
     Object.entries(row).map(([name, value]) => {
       if (typeof value === 'number' && /(^a|A)t$/.test(name)) return [name, new Date(value).toISOString()]
-      if (name === 'detail' && typeof value === 'string') return [name, parsed(value)]
+      if (name === 'detail' && typeof value === 'string') return [name, parseJsonOrText(value)]
       return [name, value]
     })
   )
 
-function parsed(json: string): unknown {
+function parseJsonOrText(json: string): unknown {
   try {
     return JSON.parse(json)
   } catch {

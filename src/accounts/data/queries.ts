@@ -1,14 +1,14 @@
 import { and, asc, count, eq, getTableColumns, gt, lte, type SQL, sql } from 'drizzle-orm'
-import { quantityIn } from '../../lists/items/quantity.ts'
-import { type Batch, byteLength, findBatch } from '../../store/batches.ts'
+import { resolveThousandths } from '../../lists/items/quantity.ts'
+import { byteLengthSql, type RowBatch, selectSizeLimitedBatch } from '../../store/batches.ts'
 import type { Db } from '../../store/db.ts'
-import { type Belonging, items } from '../../store/tables.ts'
+import { items, type OwnedTable } from '../../store/tables.ts'
 
-export type Key = number | string
-export type Row = Record<string, Key | null>
+export type RowKey = number | string
+export type OwnedRow = Record<string, RowKey | null>
 
 /** What accounts and lists have, whatever it is, table by table. */
-export const belongingStore = {
+export const accountDataQueries = {
   /** How many items an account has. */
   async countItems(db: Db, accountId: number): Promise<number> {
     const [row] = await db.select({ n: count() }).from(items).where(eq(items.accountId, accountId))
@@ -16,54 +16,58 @@ export const belongingStore = {
   },
 
   /** Reads the next batch of what an account or a list has, in the order of its keys: up to `limit` rows after the key `after`. */
-  async read(
+  async readBatch(
     db: Db,
-    belonging: Belonging,
-    owner: number,
-    after: Key | undefined,
+    ownedTable: OwnedTable,
+    ownerId: number,
+    after: RowKey | undefined,
     limit: number
-  ): Promise<Batch<Row> & { last: Key | undefined }> {
-    const { table, of, key, hidden } = belonging
-    const isLeft = and(eq(of, owner), after === undefined ? undefined : gt(key, after))
-    const { last, hasMore } = await findEnd(db, belonging, isLeft, limit)
+  ): Promise<RowBatch<OwnedRow> & { last: RowKey | undefined }> {
+    const { table, ownerColumn, keyColumn, excludedFromExport } = ownedTable
+    const isRemaining = and(eq(ownerColumn, ownerId), after === undefined ? undefined : gt(keyColumn, after))
+    const { last, hasMore } = await findBatchEnd(db, ownedTable, isRemaining, limit)
     if (last === undefined) return { rows: [], last, hasMore }
-    const shown = Object.entries(getTableColumns(table)).filter(([name]) => !hidden.includes(name))
+    const exportedColumns = Object.entries(getTableColumns(table)).filter(
+      ([name]) => !excludedFromExport.includes(name)
+    )
     const found = await db
-      .select(Object.fromEntries(shown))
+      .select(Object.fromEntries(exportedColumns))
       .from(table)
-      .where(and(isLeft, lte(key, last)))
-      .orderBy(asc(key))
-    const rows = found as Row[]
-    return { rows: table === items ? rows.map(withItsQuantity) : rows, last, hasMore }
+      .where(and(isRemaining, lte(keyColumn, last)))
+      .orderBy(asc(keyColumn))
+    const rows = found as OwnedRow[]
+    return { rows: table === items ? rows.map(withEffectiveQuantity) : rows, last, hasMore }
   },
 
   /** Deletes a batch of up to `limit` rows. Call it again until it returns `none`. */
-  async removeSome(db: Db, belonging: Belonging, owner: number, limit: number): Promise<'more' | 'none'> {
-    const { table, of, key } = belonging
-    const isMine = eq(of, owner)
-    const { last, hasMore } = await findEnd(db, belonging, isMine, limit)
-    if (last !== undefined) await db.delete(table).where(and(isMine, lte(key, last)))
+  async removeBatch(db: Db, ownedTable: OwnedTable, ownerId: number, limit: number): Promise<'more' | 'none'> {
+    const { table, ownerColumn, keyColumn } = ownedTable
+    const isOwned = eq(ownerColumn, ownerId)
+    const { last, hasMore } = await findBatchEnd(db, ownedTable, isOwned, limit)
+    if (last !== undefined) await db.delete(table).where(and(isOwned, lte(keyColumn, last)))
     return hasMore ? 'more' : 'none'
   },
 
-  async removeAll(db: Db, { table, of }: Belonging, owner: number): Promise<void> {
-    await db.delete(table).where(eq(of, owner))
+  async removeAll(db: Db, { table, ownerColumn }: OwnedTable, ownerId: number): Promise<void> {
+    await db.delete(table).where(eq(ownerColumn, ownerId))
   }
 }
 
 /** Finds the key with which the first batch of the matching rows ends; undefined if no row matches. */
-async function findEnd(
+async function findBatchEnd(
   db: Db,
-  { table, key, large }: Belonging,
+  { table, keyColumn, largeColumn }: OwnedTable,
   condition: SQL | undefined,
   maxRows: number
-): Promise<{ last: Key | undefined; hasMore: boolean }> {
-  const columns = { key, bytes: large ? byteLength(large) : sql`0`.mapWith(Number) }
-  const probe = (limit: number) => db.select(columns).from(table).where(condition).orderBy(asc(key)).limit(limit)
-  const { rows, hasMore } = await findBatch(probe, maxRows)
-  return { last: rows.at(-1)?.key as Key | undefined, hasMore }
+): Promise<{ last: RowKey | undefined; hasMore: boolean }> {
+  const columns = { key: keyColumn, bytes: largeColumn ? byteLengthSql(largeColumn) : sql`0`.mapWith(Number) }
+  const probe = (limit: number) => db.select(columns).from(table).where(condition).orderBy(asc(keyColumn)).limit(limit)
+  const { rows, hasMore } = await selectSizeLimitedBatch(probe, maxRows)
+  return { last: rows.at(-1)?.key as RowKey | undefined, hasMore }
 }
 
 /** Gives the quantity that lists show, also where the whole number was changed directly in the database. */
-const withItsQuantity = (row: Row): Row =>
-  row.thousandths === null ? row : { ...row, thousandths: quantityIn(row as { quantity: number; thousandths: number }) }
+const withEffectiveQuantity = (row: OwnedRow): OwnedRow =>
+  row.thousandths === null
+    ? row
+    : { ...row, thousandths: resolveThousandths(row as { quantity: number; thousandths: number }) }

@@ -1,5 +1,5 @@
 import type { Language } from '../../i18n/index.ts'
-import { digest } from '../../shared/crypto.ts'
+import { computeDigest } from '../../shared/crypto.ts'
 
 export interface Account {
   id: number
@@ -8,28 +8,28 @@ export interface Account {
 }
 
 /** That a browser has logged in to an account before. */
-export interface Proof {
+export interface DeviceToken {
   accountId: number
   /** Of the password that it logged in with, see `passwordMark`. */
-  mark: string
+  passwordFingerprint: string
   /** The browser's own, by which its failures are counted. */
   nonce: string
 }
 
 /** Who is at the other end of a login or sign-up. */
-export interface Visitor {
+export interface ClientInfo {
   /** Of its address, see `clientNetwork`. */
   network: string
-  proofs: Proof[]
+  deviceTokens: DeviceToken[]
   /** In which mails to them are written. */
   language: Language
 }
 
 /** Who has shown the password, and its mark for the browser to keep. */
-export interface Recognised {
+export interface Authenticated {
   account: Account
-  mark: string
+  passwordFingerprint: string
 }
 
 /** Changes with the password, and tells nothing of it. */
-export const passwordMark = (stored: string): string => digest('password mark', stored).slice(0, 22)
+export const getPasswordFingerprint = (stored: string): string => computeDigest('password mark', stored).slice(0, 22)

@@ -6,9 +6,9 @@ import { loginFailures } from '../../store/tables.ts'
 export type LoginFailure = typeof loginFailures.$inferSelect
 
 /** `login_failures`: a row a failure and subject. */
-export const loginFailureStore = {
+export const loginFailureQueries = {
   /** The failures of one or two subjects in a span of time, the latest first, at most `limit` in all. */
-  latest: async (
+  listRecent: async (
     db: Db,
     subjects: readonly [string, string?],
     { since, until }: { since: number; until: number },
@@ -30,7 +30,7 @@ export const loginFailureStore = {
     await db.insert(loginFailures).values(failure)
   },
 
-  async forget(db: Db, subject: string): Promise<void> {
+  async removeAll(db: Db, subject: string): Promise<void> {
     await db.delete(loginFailures).where(eq(loginFailures.subject, subject))
   }
 }

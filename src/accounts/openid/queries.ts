@@ -6,7 +6,7 @@ import type { Account } from '../login/device-token.ts'
 type OpenIdLoginRow = typeof openIdLogins.$inferSelect
 
 /** `openid_logins`: who signs in to which account by OpenID Connect. */
-export const openIdLoginStore = {
+export const openIdLoginQueries = {
   async findAccount(db: Db, id: string): Promise<Account | undefined> {
     const [found] = await db
       .select({ id: accounts.id, name: accounts.name, email: accounts.email })
@@ -17,7 +17,7 @@ export const openIdLoginStore = {
   },
 
   /** Whether there is any for an account. */
-  async isJoined(db: Db, accountId: number): Promise<boolean> {
+  async isLinked(db: Db, accountId: number): Promise<boolean> {
     const found = await db
       .select({ id: openIdLogins.id })
       .from(openIdLogins)

@@ -5,10 +5,10 @@ import { accounts, passwordResets } from '../../store/tables.ts'
 type ResetRow = typeof passwordResets.$inferSelect
 
 /** `password_resets`: links that set a new password, under a hash of each. */
-export const resetStore = {
+export const resetQueries = {
   /** The same again changes nothing. */
   async add(db: Db, row: ResetRow): Promise<void> {
-    await db.insertNew(passwordResets, row)
+    await db.insertIfAbsent(passwordResets, row)
   },
 
   /** Also one that can no longer be used, and whose it is. */
@@ -23,17 +23,17 @@ export const resetStore = {
   },
 
   /** Uses the link up. False if it was used before or has expired. */
-  async use(db: Db, hash: string, now: number): Promise<boolean> {
-    const isOpen = and(
+  async consume(db: Db, hash: string, now: number): Promise<boolean> {
+    const isValid = and(
       eq(passwordResets.hash, hash),
       isNull(passwordResets.closedAt),
       gt(passwordResets.expiresAt, now)
     )
-    return (await db.update(passwordResets).set({ closedAt: now }).where(isOpen)).affectedRows > 0
+    return (await db.update(passwordResets).set({ closedAt: now }).where(isValid)).affectedRows > 0
   },
 
-  async closeAll(db: Db, accountId: number, now: number): Promise<void> {
-    const isOpen = and(eq(passwordResets.accountId, accountId), isNull(passwordResets.closedAt))
-    await db.update(passwordResets).set({ closedAt: now }).where(isOpen)
+  async invalidateAll(db: Db, accountId: number, now: number): Promise<void> {
+    const isUnused = and(eq(passwordResets.accountId, accountId), isNull(passwordResets.closedAt))
+    await db.update(passwordResets).set({ closedAt: now }).where(isUnused)
   }
 }

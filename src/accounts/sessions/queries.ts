@@ -1,5 +1,5 @@
 import { and, desc, eq, gt, ne, sql } from 'drizzle-orm'
-import { builtOnce, type Db } from '../../store/db.ts'
+import { type Db, defineCachedQuery } from '../../store/db.ts'
 import { accounts, sessions } from '../../store/tables.ts'
 
 /** Times are milliseconds since 1970. */
@@ -15,12 +15,12 @@ interface LiveSession {
   madeOn: string
 }
 
-export type SessionStore = ReturnType<typeof sessionStore>
+export type SessionQueries = ReturnType<typeof createSessionQueries>
 
 /** `sessions`: who is signed in, under a hash of the id in the cookie. */
-export function sessionStore() {
+export function createSessionQueries() {
   // On every request of someone signed in; it brings the account along.
-  const live = builtOnce(db =>
+  const selectLive = defineCachedQuery(db =>
     db
       .select({
         accountId: sessions.accountId,
@@ -38,7 +38,7 @@ export function sessionStore() {
   return {
     /** Undefined when there is none, or it has expired. */
     async findLive(db: Db, idHash: string, now: number): Promise<LiveSession | undefined> {
-      const [row] = (await live(db, { idHash, now })) as [number, string, string, number, number, string][]
+      const [row] = (await selectLive(db, { idHash, now })) as [number, string, string, number, number, string][]
       if (!row) return undefined
       const [accountId, name, email, createdAt, lastSeenAt, madeOn] = row
       return { accountId, name, email, createdAt, lastSeenAt, madeOn }

@@ -1,24 +1,24 @@
 import { randomBytes } from 'node:crypto'
 import type { DbSession } from '../../store/db-session.ts'
-import type { SessionStore } from './queries.ts'
+import type { SessionQueries } from './queries.ts'
 
 /** An id that no account has. */
-const NOBODY = 0
+const NO_ACCOUNT_ID = 0
 /** Some 30 KB: more than the page that any database has left half empty. */
-const ROWS = 64
+const PROBE_ROWS = 64
 
 /**
  * Writes something, and takes it away again, to see whether there is room. Sessions that ended in 1970: nobody is signed in
  * by them, and should this end halfway they are pruned like any others. Tried once.
  * @throws an error with verdict `full` when there is no room
  */
-export async function tryStorage(sessions: SessionStore, db: DbSession): Promise<void> {
-  const mark = randomBytes(12).toString('base64url')
+export async function probeDatabaseWrite(sessions: SessionQueries, db: DbSession): Promise<void> {
+  const probeId = randomBytes(12).toString('base64url')
   await db.transaction(async tx => {
-    for (let row = 0; row < ROWS; row++) {
+    for (let row = 0; row < PROBE_ROWS; row++) {
       await sessions.add(tx, {
-        idHash: `trial-${mark}-${row}`,
-        accountId: NOBODY,
+        idHash: `trial-${probeId}-${row}`,
+        accountId: NO_ACCOUNT_ID,
         createdAt: 0,
         lastSeenAt: 0,
         expiresAt: 0,
@@ -28,5 +28,5 @@ export async function tryStorage(sessions: SessionStore, db: DbSession): Promise
       })
     }
   })
-  await db.repeatable(() => sessions.removeAll(db, NOBODY))
+  await db.withRetry(() => sessions.removeAll(db, NO_ACCOUNT_ID))
 }

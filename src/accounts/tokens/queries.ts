@@ -4,7 +4,7 @@ import { accounts, tokens } from '../../store/tables.ts'
 
 type TokenRow = typeof tokens.$inferSelect
 
-const shown = {
+const visibleColumns = {
   id: tokens.id,
   accountId: tokens.accountId,
   name: tokens.name,
@@ -15,14 +15,14 @@ const shown = {
   lastUsedAt: tokens.lastUsedAt
 }
 /** A token as its owner sees it: nobody sees more. */
-export type Token = Pick<TokenRow, keyof typeof shown>
+export type ApiToken = Pick<TokenRow, keyof typeof visibleColumns>
 
-export type UsedToken = Omit<Token, 'name' | 'createdAt'> & { accountName: string; email: string }
+export type TokenWithAccount = Omit<ApiToken, 'name' | 'createdAt'> & { accountName: string; email: string }
 
-const isOne = (accountId: number, id: string) =>
+const isUnrevokedToken = (accountId: number, id: string) =>
   and(eq(tokens.id, id), eq(tokens.accountId, accountId), isNull(tokens.revokedAt))
 
-const isLive = (accountId: number, now: number) =>
+const isValidToken = (accountId: number, now: number) =>
   and(
     eq(tokens.accountId, accountId),
     isNull(tokens.revokedAt),
@@ -30,9 +30,9 @@ const isLive = (accountId: number, now: number) =>
   )
 
 /** `tokens`: what programs act with, under a hash of each. */
-export const tokenStore = {
+export const tokenQueries = {
   /** Finds revoked and expired tokens too, so that the caller can say why they fail. */
-  async findByHash(db: Db, hash: string): Promise<UsedToken | undefined> {
+  async findByHash(db: Db, hash: string): Promise<TokenWithAccount | undefined> {
     const { id, accountId, scope, expiresAt, revokedAt, lastUsedAt } = tokens
     const [token] = await db
       .select({
@@ -52,11 +52,11 @@ export const tokenStore = {
   },
 
   /** Lists the valid tokens, the newest first. */
-  listLive: async (db: Db, accountId: number, now: number, limit: number): Promise<Token[]> =>
+  listValid: async (db: Db, accountId: number, now: number, limit: number): Promise<ApiToken[]> =>
     db
-      .select(shown)
+      .select(visibleColumns)
       .from(tokens)
-      .where(isLive(accountId, now))
+      .where(isValidToken(accountId, now))
       .orderBy(desc(tokens.createdAt), asc(tokens.id))
       .limit(limit),
 
@@ -67,13 +67,16 @@ export const tokenStore = {
 
   /** False if the account has no such token, or it was revoked before. */
   async revoke(db: Db, accountId: number, id: string, now: number, forgetAt: number): Promise<boolean> {
-    const { affectedRows } = await db.update(tokens).set({ revokedAt: now, forgetAt }).where(isOne(accountId, id))
+    const { affectedRows } = await db
+      .update(tokens)
+      .set({ revokedAt: now, forgetAt })
+      .where(isUnrevokedToken(accountId, id))
     return affectedRows > 0
   },
 
   /** Revokes the account's valid tokens and returns their number. */
   async revokeAll(db: Db, accountId: number, now: number, forgetAt: number): Promise<number> {
-    return (await db.update(tokens).set({ revokedAt: now, forgetAt }).where(isLive(accountId, now))).affectedRows
+    return (await db.update(tokens).set({ revokedAt: now, forgetAt }).where(isValidToken(accountId, now))).affectedRows
   },
 
   /** Notes a use, unless one was noted since `before`. */

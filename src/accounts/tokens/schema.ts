@@ -1,44 +1,44 @@
 import Type from 'typebox'
-import { type Field, fail } from '../../shared/field-error.ts'
-import { formOf, line, ownText, ownWhole, secret } from '../../shared/form-schema.ts'
-import { checkGivenPassword } from '../schema.ts'
+import { type FieldResult, failField } from '../../shared/field-error.ts'
+import { customIntegerField, customTextField, defineForm, secretField, textField } from '../../shared/form-schema.ts'
+import { checkExistingPassword } from '../schema.ts'
 
-export const scopes = ['read', 'write'] as const
-export type TokenScope = (typeof scopes)[number]
+export const TOKEN_SCOPES = ['read', 'write'] as const
+export type TokenScope = (typeof TOKEN_SCOPES)[number]
 
 /** What the page offers; 0 is for a token that does not end by itself. */
-export const TERMS = [30, 90, 365, 0] as const
-export const MAX_DAYS = 3650
+export const TOKEN_LIFETIME_OPTIONS_DAYS = [30, 90, 365, 0] as const
+export const MAX_TOKEN_LIFETIME_DAYS = 3650
 
 const tokenSchema = Type.Object({
-  name: line({ label: 'label.name' }),
-  scope: ownText({ label: 'label.tokenScope' }),
-  days: ownWhole({ label: 'label.tokenDays' }),
-  current: secret({ field: 'password', label: 'label.confirmPassword' })
+  name: textField({ label: 'label.name' }),
+  scope: customTextField({ label: 'label.tokenScope' }),
+  days: customIntegerField({ label: 'label.tokenDays' }),
+  current: secretField({ field: 'password', label: 'label.confirmPassword' })
 })
 
-export const isScope = (raw: unknown): raw is TokenScope => scopes.includes(raw as TokenScope)
+export const isTokenScope = (raw: unknown): raw is TokenScope => TOKEN_SCOPES.includes(raw as TokenScope)
 
 /** Days as a form or a command line has them; undefined for anything else. */
-export function parseDays(raw: unknown): number | undefined {
+export function parseTokenLifetimeDays(raw: unknown): number | undefined {
   const text = typeof raw === 'number' ? String(raw) : raw
   if (typeof text !== 'string' || !/^\d{1,4}$/.test(text)) return undefined
-  return Number(text) <= MAX_DAYS ? Number(text) : undefined
+  return Number(text) <= MAX_TOKEN_LIFETIME_DAYS ? Number(text) : undefined
 }
 
-function checkDays(raw: unknown): Field<number> {
-  const days = parseDays(raw)
-  return days === undefined ? fail('field.days', { max: MAX_DAYS }) : { value: days }
+function checkDays(raw: unknown): FieldResult<number> {
+  const days = parseTokenLifetimeDays(raw)
+  return days === undefined ? failField('field.days', { max: MAX_TOKEN_LIFETIME_DAYS }) : { value: days }
 }
 
 /** The form that makes a token; `operation` becomes its id, so that the form sent again makes no second one. */
-export const tokenForm = formOf(tokenSchema, {
+export const newTokenForm = defineForm(tokenSchema, {
   hidden: ['operation'],
-  own: {
-    scope: raw => (isScope(raw) ? { value: raw } : fail('field.invalid')),
+  validators: {
+    scope: raw => (isTokenScope(raw) ? { value: raw } : failField('field.invalid')),
     days: checkDays,
-    current: checkGivenPassword
+    current: checkExistingPassword
   }
 })
 /** The buttons that revoke. */
-export const revokeForm = formOf(Type.Object({}), { hidden: ['id'] })
+export const revokeTokenForm = defineForm(Type.Object({}), { hidden: ['id'] })

@@ -16,11 +16,13 @@ export async function findInheritedLists(
   db: DbSession,
   ownerId: number
 ): Promise<InheritedList[]> {
-  const heirs = await members.heirs(db, ownerId)
+  const heirs = await members.findHeirs(db, ownerId)
   if (heirs.size === 0) return []
-  const people = await members.names(db, [...heirs.keys()])
-  const heirNames = new Map(people.filter(one => heirs.get(one.listId) === one.id).map(one => [one.listId, one.name]))
-  return (await lists.all(db, ownerId)).flatMap(({ id, name, firstOf, open, done }) => {
+  const memberNames = await members.findNames(db, [...heirs.keys()])
+  const heirNames = new Map(
+    memberNames.filter(member => heirs.get(member.listId) === member.id).map(member => [member.listId, member.name])
+  )
+  return (await lists.findOwned(db, ownerId)).flatMap(({ id, name, firstOf, open, done }) => {
     const heir = heirNames.get(id)
     return heir === undefined ? [] : { name, isFirst: firstOf !== null, itemCount: open + done, heir }
   })

@@ -1,81 +1,96 @@
 import { Readable } from 'node:stream'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
-import type { AccountData } from '../../accounts/data/export.ts'
-import { confirmationForm } from '../../accounts/schema.ts'
-import type { Accounts } from '../../accounts/service.ts'
-import { forgetAccount, visitorOf } from '../../http/auth/device-cookie.ts'
-import { refusePassword } from '../../http/auth/failed-attempts.ts'
-import { nameOfList } from '../../http/auth/list-access.ts'
-import { clearWhatScriptsKept } from '../../http/auth/logout.ts'
+import type { AccountDataService } from '../../accounts/data/export.ts'
+import { passwordConfirmationForm } from '../../accounts/schema.ts'
+import type { AccountService } from '../../accounts/service.ts'
+import { getClientInfo, removeDeviceToken } from '../../http/auth/device-cookie.ts'
+import { rejectPassword } from '../../http/auth/failed-attempts.ts'
+import { listDisplayName } from '../../http/auth/list-access.ts'
+import { clearBrowserStorage } from '../../http/auth/logout.ts'
 import { getAccount } from '../../http/auth/require-login.ts'
 import { signOut } from '../../http/auth/session.ts'
-import { logSecurity } from '../../http/logging/security-log.ts'
-import { fieldsOf } from '../../http/request/body-parser.ts'
-import { nothingWrong, respond, type Wrong } from '../../http/response/respond.ts'
+import { logSecurityEvent } from '../../http/logging/security-log.ts'
+import { getFormBody } from '../../http/request/body-parser.ts'
+import { type FormErrors, NO_ERRORS, respond } from '../../http/response/respond.ts'
 import type { Store } from '../../open-store.ts'
-import { isolated } from '../../shared/text.ts'
+import { isolateBidi } from '../../shared/text.ts'
 import { findInheritedLists } from './inherited-lists.ts'
 
-const LEAVE = '/conta/apagar'
+const DELETE_ACCOUNT_PATH = '/conta/apagar'
 
 /** A copy of all that an account has, and its end. */
-export function accountDataPages(
+export function registerAccountDataRoutes(
   app: FastifyInstance,
-  { store, accounts, data }: { store: Store; accounts: Accounts; data: AccountData }
+  {
+    store,
+    accountService,
+    accountDataService
+  }: { store: Store; accountService: AccountService; accountDataService: AccountDataService }
 ): void {
-  const show = async (request: FastifyRequest, reply: FastifyReply, wrong: Wrong) => {
+  const renderPage = async (request: FastifyRequest, reply: FastifyReply, formErrors: FormErrors) => {
     const { db } = request
     const { id } = getAccount(request)
     const inherited = await findInheritedLists(store, db, id)
     const inheritedItemCount = inherited.reduce((sum, { itemCount }) => sum + itemCount, 0)
     return reply.page('account/delete', {
-      fields: confirmationForm.fields,
-      lacksPassword: !(await accounts.hasPassword(db, id)),
+      fields: passwordConfirmationForm.fields,
+      lacksPassword: !(await accountService.hasPassword(db, id)),
       // A member may delete items between the two counts.
-      itemCount: Math.max(0, (await data.countItems(db, id)) - inheritedItemCount),
-      inherited: inherited.map(list => ({ list: isolated(nameOfList(request, list)), name: isolated(list.heir) })),
-      ...wrong
+      itemCount: Math.max(0, (await accountDataService.countItems(db, id)) - inheritedItemCount),
+      inherited: inherited.map(list => ({
+        list: isolateBidi(listDisplayName(request, list)),
+        name: isolateBidi(list.heir)
+      })),
+      ...formErrors
     })
   }
 
   app.get('/conta/copia.json', { config: { readsHistory: true } }, async (request, reply) => {
     const now = new Date()
-    const parts = data.copyOf(request.db, getAccount(request).id, now)
+    const chunks = accountDataService.exportJson(request.db, getAccount(request).id, now)
     // Read before the answer begins, so that an outage gets the usual error page.
-    const first = await parts.next()
-    logSecurity(request, 'data.copied')
+    const first = await chunks.next()
+    logSecurityEvent(request, 'data.copied')
     reply.headers({
       'cache-control': 'no-store',
       'content-disposition': `attachment; filename="carrinho-${now.toISOString().slice(0, 10)}.json"`
     })
     reply.type('application/json; charset=utf-8')
-    return reply.send(Readable.from(startingWith(first, parts)))
+    return reply.send(Readable.from(prependResult(first, chunks)))
   })
 
-  app.get(LEAVE, (request, reply) => respond(request, reply, { page: () => show(request, reply, nothingWrong) }))
+  app.get(DELETE_ACCOUNT_PATH, (request, reply) =>
+    respond(request, reply, { page: () => renderPage(request, reply, NO_ERRORS) })
+  )
 
-  app.post(LEAVE, { config: { form: confirmationForm, page: LEAVE } }, async (request, reply) => {
-    const form = { error: 'account', page: (wrong: Wrong) => show(request, reply, wrong) }
-    const checked = confirmationForm.check(fieldsOf(request))
-    if (!checked.ok) return respond(request, reply, { ...form, status: 400, errors: checked.errors })
-    const { id } = getAccount(request)
-    const result = await accounts.close(request.db, id, checked.value.current, visitorOf(request))
-    if (result !== 'closed') return refusePassword(request, reply, result, form)
-    logSecurity(request, 'account.deleted', { account: id })
-    await signOut(request, reply)
-    forgetAccount(request, reply, id)
-    clearWhatScriptsKept(request, reply)
-    const { log } = request
-    await data.clear(request.db, id, error => log.warn({ err: error }, 'an account is not wholly deleted yet'))
-    return respond(request, reply, {
-      goTo: '/',
-      flash: { kind: 'info', key: 'flash.accountDeleted' },
-      json: { status: 'deleted' }
-    })
-  })
+  app.post(
+    DELETE_ACCOUNT_PATH,
+    { config: { form: passwordConfirmationForm, page: DELETE_ACCOUNT_PATH } },
+    async (request, reply) => {
+      const form = { error: 'account', page: (formErrors: FormErrors) => renderPage(request, reply, formErrors) }
+      const checked = passwordConfirmationForm.check(getFormBody(request))
+      if (!checked.ok) return respond(request, reply, { ...form, status: 400, errors: checked.errors })
+      const { id } = getAccount(request)
+      const result = await accountService.close(request.db, id, checked.value.current, getClientInfo(request))
+      if (result !== 'closed') return rejectPassword(request, reply, result, form)
+      logSecurityEvent(request, 'account.deleted', { account: id })
+      await signOut(request, reply)
+      removeDeviceToken(request, reply, id)
+      clearBrowserStorage(request, reply)
+      const { log } = request
+      await accountDataService.purge(request.db, id, error =>
+        log.warn({ err: error }, 'an account is not wholly deleted yet')
+      )
+      return respond(request, reply, {
+        redirectTo: '/',
+        flash: { kind: 'info', key: 'flash.accountDeleted' },
+        json: { status: 'deleted' }
+      })
+    }
+  )
 }
 
-async function* startingWith<T>(
+async function* prependResult<T>(
   { value, done }: IteratorResult<T, void>,
   rest: AsyncIterable<T>
 ): AsyncGenerator<T, void> {

@@ -1,7 +1,7 @@
-import type { Texts } from '../../i18n/catalogue.ts'
-import type { accountData as pt } from './texts.pt.ts'
+import type { Translations } from '../../i18n/catalogue.ts'
+import type { accountDataTexts as pt } from './texts.pt.ts'
 
-export const accountData: Texts<typeof pt> = {
+export const accountDataTexts: Translations<typeof pt> = {
   'data.title': 'My data',
   'data.what': 'Download a copy, delete the account',
   'data.text':

@@ -1,4 +1,4 @@
-export const accountData = {
+export const accountDataTexts = {
   'data.title': 'Os meus dados',
   'data.what': 'Transferir uma cópia, apagar a conta',
   'data.text':

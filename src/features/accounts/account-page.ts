@@ -1,55 +1,62 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
-import type { EmailDoubt } from '../../accounts/email-typos.ts'
+import type { EmailTypo } from '../../accounts/email-typos.ts'
 import {
+  changePasswordForm,
   checkIdentityChange,
   checkPasswordChange,
-  confirmationForm,
   identityForm,
-  passwordForm
+  passwordConfirmationForm
 } from '../../accounts/schema.ts'
-import type { Accounts } from '../../accounts/service.ts'
-import type { Tokens } from '../../accounts/tokens/service.ts'
-import { rememberBrowser, visitorOf } from '../../http/auth/device-cookie.ts'
-import { askToWait, refusePassword } from '../../http/auth/failed-attempts.ts'
+import type { AccountService } from '../../accounts/service.ts'
+import type { TokenService } from '../../accounts/tokens/service.ts'
+import { addDeviceToken, getClientInfo } from '../../http/auth/device-cookie.ts'
+import { rejectPassword, rejectThrottled } from '../../http/auth/failed-attempts.ts'
 import { getAccount } from '../../http/auth/require-login.ts'
-import { sessionHere, signIn } from '../../http/auth/session.ts'
-import { logSecurity } from '../../http/logging/security-log.ts'
-import { fieldsOf } from '../../http/request/body-parser.ts'
-import { answered, askAbout, questionOf } from '../../http/response/email-confirmation.ts'
-import { nothingWrong, respond, type Wrong } from '../../http/response/respond.ts'
+import { getCurrentSessionHash, signIn } from '../../http/auth/session.ts'
+import { logSecurityEvent } from '../../http/logging/security-log.ts'
+import { getFormBody } from '../../http/request/body-parser.ts'
+import {
+  findEmailTypoToConfirm,
+  toEmailTypoErrors,
+  withConfirmedEmail
+} from '../../http/response/email-confirmation.ts'
+import { type FormErrors, NO_ERRORS, respond } from '../../http/response/respond.ts'
 import type { Store } from '../../open-store.ts'
-import { type RawForm, typed } from '../../shared/form-schema.ts'
+import { type RawForm, rawValue } from '../../shared/form-schema.ts'
 
-const ACCOUNT = '/conta'
+const ACCOUNT_PATH = '/conta'
 /** The query parameter that names the open section. */
-const OPEN = 'abrir'
+const OPEN_SECTION_PARAM = 'abrir'
 
 /** The page's forms, each in a section that is closed until somebody wants it, or the form was refused. */
 type FormName = 'identity' | 'password' | 'ending'
 
-interface Parts {
+interface AccountRoutesDeps {
   store: Store
-  accounts: Accounts
-  tokens: Pick<Tokens, 'list'>
+  accountService: AccountService
+  tokenService: Pick<TokenService, 'list'>
   hasPictures: boolean
   hasMail: boolean
 }
 
-export function accountPage(app: FastifyInstance, { store, accounts, tokens, hasPictures, hasMail }: Parts): void {
-  const show = async (
+export function registerAccountRoutes(
+  app: FastifyInstance,
+  { store, accountService, tokenService, hasPictures, hasMail }: AccountRoutesDeps
+): void {
+  const renderPage = async (
     request: FastifyRequest,
     reply: FastifyReply,
-    wrong: Partial<Record<FormName, Wrong>> = {},
+    errorsByForm: Partial<Record<FormName, FormErrors>> = {},
     raw: RawForm = {},
-    question: EmailDoubt | null = null
+    emailTypo: EmailTypo | null = null
   ) => {
     const { id, name, email } = getAccount(request)
-    const shown = { name, email, was_name: name, was_email: email }
-    const kept = Object.fromEntries(Object.keys(shown).map(field => [field, typed(raw, field)]))
-    const here = sessionHere(request)
+    const savedValues = { name, email, was_name: name, was_email: email }
+    const submittedValues = Object.fromEntries(Object.keys(savedValues).map(field => [field, rawValue(raw, field)]))
+    const currentSessionHash = getCurrentSessionHash(request)
     const rows = await store.sessions.list(request.db, id, Date.now())
     const sessions = rows.map(row => ({
-      current: row.idHash === here,
+      current: row.idHash === currentSessionHash,
       device: describeDevice(row.userAgent),
       address: row.address,
       createdAt: row.createdAt,
@@ -59,16 +66,16 @@ export function accountPage(app: FastifyInstance, { store, accounts, tokens, has
     return reply.page('account/account', {
       identity: {
         fields: identityForm.fields,
-        form: wrong.identity ? kept : shown,
-        ...(wrong.identity ?? nothingWrong),
-        question
+        form: errorsByForm.identity ? submittedValues : savedValues,
+        ...(errorsByForm.identity ?? NO_ERRORS),
+        emailTypo
       },
-      password: { fields: passwordForm.fields, ...(wrong.password ?? nothingWrong) },
-      ending: { fields: confirmationForm.fields, ...(wrong.ending ?? nothingWrong) },
-      opened: Object.keys(wrong)[0] ?? typed(request.query as RawForm, OPEN),
-      tokenCount: (await tokens.list(request.db, id)).length,
-      lacksPassword: !(await accounts.hasPassword(request.db, id)),
-      isJoined: await accounts.isJoinedToOpenId(request.db, id),
+      password: { fields: changePasswordForm.fields, ...(errorsByForm.password ?? NO_ERRORS) },
+      ending: { fields: passwordConfirmationForm.fields, ...(errorsByForm.ending ?? NO_ERRORS) },
+      opened: Object.keys(errorsByForm)[0] ?? rawValue(request.query as RawForm, OPEN_SECTION_PARAM),
+      tokenCount: (await tokenService.list(request.db, id)).length,
+      lacksPassword: !(await accountService.hasPassword(request.db, id)),
+      isJoined: await accountService.isLinkedToOpenId(request.db, id),
       sessions,
       hasPictures,
       hasMail,
@@ -76,74 +83,90 @@ export function accountPage(app: FastifyInstance, { store, accounts, tokens, has
     })
   }
 
-  const formFor = (request: FastifyRequest, reply: FastifyReply, name: FormName) => ({
+  const formContext = (request: FastifyRequest, reply: FastifyReply, name: FormName) => ({
     error: 'account',
-    page: (wrong: Wrong) => show(request, reply, { [name]: wrong }, fieldsOf(request))
+    page: (formErrors: FormErrors) => renderPage(request, reply, { [name]: formErrors }, getFormBody(request))
   })
 
-  app.get('/conta', (request, reply) => respond(request, reply, { page: () => show(request, reply) }))
+  app.get('/conta', (request, reply) => respond(request, reply, { page: () => renderPage(request, reply) }))
   // Password managers send people here: https://w3c.github.io/webappsec-change-password-url/
   app.get('/.well-known/change-password', (_request, reply) =>
-    reply.redirect(`${ACCOUNT}?${OPEN}=password#password`, 302)
+    reply.redirect(`${ACCOUNT_PATH}?${OPEN_SECTION_PARAM}=password#password`, 302)
   )
 
-  app.post('/conta/identidade', { config: { form: identityForm, page: ACCOUNT } }, async (request, reply) => {
+  app.post('/conta/identidade', { config: { form: identityForm, page: ACCOUNT_PATH } }, async (request, reply) => {
     const account = getAccount(request)
-    const fields = answered(fieldsOf(request))
-    const form = formFor(request, reply, 'identity')
+    const fields = withConfirmedEmail(getFormBody(request))
+    const form = formContext(request, reply, 'identity')
     const checked = checkIdentityChange(fields, account)
     if (!checked.ok) return respond(request, reply, { ...form, status: 400, errors: checked.errors })
     const { current, change } = checked.value
-    const question = change.email === undefined ? undefined : questionOf(fields, change.email)
-    if (question) {
-      const page = (wrong: Wrong) => show(request, reply, { identity: wrong }, fields, question)
-      return respond(request, reply, { ...form, status: 400, errors: askAbout(question), page })
+    const emailTypo = change.email === undefined ? undefined : findEmailTypoToConfirm(fields, change.email)
+    if (emailTypo) {
+      const page = (formErrors: FormErrors) => renderPage(request, reply, { identity: formErrors }, fields, emailTypo)
+      return respond(request, reply, { ...form, status: 400, errors: toEmailTypoErrors(emailTypo), page })
     }
-    const result = await accounts.changeIdentity(request.db, account.id, current, change, visitorOf(request))
+    const result = await accountService.changeIdentity(request.db, account.id, current, change, getClientInfo(request))
     if (result === 'taken') {
-      logSecurity(request, 'email.taken')
+      logSecurityEvent(request, 'email.taken')
       const errors = { email: { key: 'field.emailTakenByOther' } } as const
       return respond(request, reply, { ...form, status: 400, errors })
     }
     if (typeof result === 'object' && 'tooManyEmails' in result) {
-      logSecurity(request, 'email.throttled', result.tooManyEmails)
-      return askToWait(request, reply, result.tooManyEmails, 'account.identity.throttled', form)
+      logSecurityEvent(request, 'email.throttled', result.tooManyEmails)
+      return rejectThrottled(request, reply, result.tooManyEmails, 'account.identity.throttled', form)
     }
-    if (result === 'wrong' || 'waitSeconds' in result) return refusePassword(request, reply, result, form)
-    if (change.name !== undefined) logSecurity(request, 'name.changed')
-    if (result.moved) logSecurity(request, 'email.changed')
-    return respond(request, reply, { goTo: ACCOUNT, flash: { kind: 'success', key: 'flash.identityChanged' } })
-  })
-
-  app.post('/conta/password', { config: { form: passwordForm, page: ACCOUNT } }, async (request, reply) => {
-    const account = getAccount(request)
-    const form = formFor(request, reply, 'password')
-    const checked = checkPasswordChange(fieldsOf(request), account)
-    if (!checked.ok) return respond(request, reply, { ...form, status: 400, errors: checked.errors })
-    const here = sessionHere(request)
-    const result = await accounts.changePassword(request.db, account.id, checked.value, here, visitorOf(request))
-    if (result === 'wrong' || 'waitSeconds' in result) return refusePassword(request, reply, result, form)
-    // Whoever copied the old cookie has nothing.
-    await signIn(request, account)
-    rememberBrowser(request, reply, { account, mark: result.mark })
-    logSecurity(request, 'password.changed', { ended: result.ended })
-    return respond(request, reply, { goTo: ACCOUNT, flash: { kind: 'success', key: 'flash.passwordChanged' } })
-  })
-
-  app.post('/conta/sessoes', { config: { form: confirmationForm, page: ACCOUNT } }, async (request, reply) => {
-    const form = formFor(request, reply, 'ending')
-    const checked = confirmationForm.check(fieldsOf(request))
-    if (!checked.ok) return respond(request, reply, { ...form, status: 400, errors: checked.errors })
-    const here = sessionHere(request)
-    const { id } = getAccount(request)
-    const result = await accounts.endOtherSessions(request.db, id, checked.value.current, here)
-    if (result === 'wrong' || 'waitSeconds' in result) return refusePassword(request, reply, result, form)
-    logSecurity(request, 'sessions.ended', { ended: result.ended })
+    if (result === 'wrong' || 'waitSeconds' in result) return rejectPassword(request, reply, result, form)
+    if (change.name !== undefined) logSecurityEvent(request, 'name.changed')
+    if (result.isEmailChanged) logSecurityEvent(request, 'email.changed')
     return respond(request, reply, {
-      goTo: ACCOUNT,
-      flash: { kind: 'success', key: 'flash.sessionsEnded', params: { count: result.ended } }
+      redirectTo: ACCOUNT_PATH,
+      flash: { kind: 'success', key: 'flash.identityChanged' }
     })
   })
+
+  app.post('/conta/password', { config: { form: changePasswordForm, page: ACCOUNT_PATH } }, async (request, reply) => {
+    const account = getAccount(request)
+    const form = formContext(request, reply, 'password')
+    const checked = checkPasswordChange(getFormBody(request), account)
+    if (!checked.ok) return respond(request, reply, { ...form, status: 400, errors: checked.errors })
+    const currentSessionHash = getCurrentSessionHash(request)
+    const result = await accountService.changePassword(
+      request.db,
+      account.id,
+      checked.value,
+      currentSessionHash,
+      getClientInfo(request)
+    )
+    if (result === 'wrong' || 'waitSeconds' in result) return rejectPassword(request, reply, result, form)
+    // Whoever copied the old cookie has nothing.
+    await signIn(request, account)
+    addDeviceToken(request, reply, { account, passwordFingerprint: result.passwordFingerprint })
+    logSecurityEvent(request, 'password.changed', { ended: result.ended })
+    return respond(request, reply, {
+      redirectTo: ACCOUNT_PATH,
+      flash: { kind: 'success', key: 'flash.passwordChanged' }
+    })
+  })
+
+  app.post(
+    '/conta/sessoes',
+    { config: { form: passwordConfirmationForm, page: ACCOUNT_PATH } },
+    async (request, reply) => {
+      const form = formContext(request, reply, 'ending')
+      const checked = passwordConfirmationForm.check(getFormBody(request))
+      if (!checked.ok) return respond(request, reply, { ...form, status: 400, errors: checked.errors })
+      const currentSessionHash = getCurrentSessionHash(request)
+      const { id } = getAccount(request)
+      const result = await accountService.endOtherSessions(request.db, id, checked.value.current, currentSessionHash)
+      if (result === 'wrong' || 'waitSeconds' in result) return rejectPassword(request, reply, result, form)
+      logSecurityEvent(request, 'sessions.ended', { ended: result.ended })
+      return respond(request, reply, {
+        redirectTo: ACCOUNT_PATH,
+        flash: { kind: 'success', key: 'flash.sessionsEnded', params: { count: result.ended } }
+      })
+    }
+  )
 }
 
 const BROWSERS: [RegExp, string][] = [
@@ -154,7 +177,7 @@ const BROWSERS: [RegExp, string][] = [
   [/Safari\//, 'Safari'],
   [/^(curl|w3m|Lynx|Links|Wget)/, '$1']
 ]
-const SYSTEMS: [RegExp, string][] = [
+const OPERATING_SYSTEMS: [RegExp, string][] = [
   [/iPhone|iPad/, 'iOS'],
   [/Android/, 'Android'],
   [/Windows/, 'Windows'],
@@ -171,6 +194,6 @@ function describeDevice(userAgent: string): string {
     }
     return undefined
   }
-  const known = [find(BROWSERS), find(SYSTEMS)].filter(part => part !== undefined)
-  return known.length > 0 ? known.join(' · ') : userAgent.slice(0, 40) || '?'
+  const parts = [find(BROWSERS), find(OPERATING_SYSTEMS)].filter(part => part !== undefined)
+  return parts.length > 0 ? parts.join(' · ') : userAgent.slice(0, 40) || '?'
 }

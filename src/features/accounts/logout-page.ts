@@ -1,7 +1,7 @@
 import type { FastifyInstance } from 'fastify'
 import { logOut } from '../../http/auth/logout.ts'
 
-export function logoutPage(app: FastifyInstance): void {
+export function registerLogoutRoutes(app: FastifyInstance): void {
   app.get('/logout', async (request, reply) => {
     if (!request.account) return reply.redirect('/', 302)
     return reply.page('auth/logout')

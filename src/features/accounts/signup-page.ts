@@ -1,87 +1,96 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
-import type { EmailDoubt } from '../../accounts/email-typos.ts'
+import type { EmailTypo } from '../../accounts/email-typos.ts'
 import { signupForm } from '../../accounts/schema.ts'
-import type { Accounts } from '../../accounts/service.ts'
+import type { AccountService } from '../../accounts/service.ts'
 import type { Config } from '../../config/config.ts'
-import { rememberBrowser, visitorOf } from '../../http/auth/device-cookie.ts'
-import { askToWait } from '../../http/auth/failed-attempts.ts'
-import { safeNext } from '../../http/auth/require-login.ts'
+import { addDeviceToken, getClientInfo } from '../../http/auth/device-cookie.ts'
+import { rejectThrottled } from '../../http/auth/failed-attempts.ts'
+import { toSafeNextPath } from '../../http/auth/require-login.ts'
 import { signIn } from '../../http/auth/session.ts'
-import { hasSharedChoice, withSharedChoice } from '../../http/auth/shared-computer.ts'
-import { signupDoor } from '../../http/auth/signup-policy.ts'
-import { logSecurity } from '../../http/logging/security-log.ts'
-import { fieldsOf } from '../../http/request/body-parser.ts'
-import { translateFor } from '../../http/request/language.ts'
-import { answered, askAbout, questionOf } from '../../http/response/email-confirmation.ts'
-import { nothingWrong, respond, type Wrong } from '../../http/response/respond.ts'
-import type { Sharing } from '../../lists/sharing/service.ts'
+import { isSharedComputerChecked, withSharedComputerField } from '../../http/auth/shared-computer.ts'
+import { createSignupPolicy } from '../../http/auth/signup-policy.ts'
+import { logSecurityEvent } from '../../http/logging/security-log.ts'
+import { getFormBody } from '../../http/request/body-parser.ts'
+import { getRequestTranslator } from '../../http/request/language.ts'
+import {
+  findEmailTypoToConfirm,
+  toEmailTypoErrors,
+  withConfirmedEmail
+} from '../../http/response/email-confirmation.ts'
+import { type FormErrors, NO_ERRORS, respond } from '../../http/response/respond.ts'
+import type { SharingService } from '../../lists/sharing/service.ts'
 import type { RawForm } from '../../shared/form-schema.ts'
 
-export function signupPage(
+export function registerSignupRoutes(
   app: FastifyInstance,
-  { config, accounts, sharing }: { config: Config; accounts: Accounts; sharing: Sharing }
+  {
+    config,
+    accountService,
+    sharingService
+  }: { config: Config; accountService: AccountService; sharingService: SharingService }
 ): void {
-  const mayJoin = signupDoor(config, sharing)
+  const canSignUp = createSignupPolicy(config, sharingService)
 
-  const show = (
+  const renderPage = (
     reply: FastifyReply,
     raw: RawForm,
-    wrong: Wrong,
-    { question = null, signupOpen = true }: { question?: EmailDoubt | null; signupOpen?: boolean } = {}
+    formErrors: FormErrors,
+    { emailTypo = null, signupOpen = true }: { emailTypo?: EmailTypo | null; signupOpen?: boolean } = {}
   ) =>
     reply.page('auth/signup', {
       fields: signupForm.fields,
-      form: { ...signupForm.typed(raw), next: safeNext(raw.next), isShared: hasSharedChoice(raw) },
-      ...wrong,
-      question,
+      form: { ...signupForm.rawValues(raw), next: toSafeNextPath(raw.next), isShared: isSharedComputerChecked(raw) },
+      ...formErrors,
+      emailTypo,
       signupOpen
     })
 
-  const closed = (request: FastifyRequest, reply: FastifyReply, raw: RawForm) =>
+  const rejectClosedSignup = (request: FastifyRequest, reply: FastifyReply, raw: RawForm) =>
     respond(request, reply, {
       status: 403,
       error: 'signup',
-      message: translateFor(request)('signup.closed'),
-      page: wrong => show(reply, raw, wrong, { signupOpen: false })
+      message: getRequestTranslator(request)('signup.closed'),
+      page: formErrors => renderPage(reply, raw, formErrors, { signupOpen: false })
     })
 
   app.get<{ Querystring: RawForm }>('/signup', async (request, reply) => {
-    const next = safeNext(request.query.next)
+    const next = toSafeNextPath(request.query.next)
     if (request.account) return reply.redirect(next, 302)
-    if (!(await mayJoin(request, next))) return closed(request, reply, { next })
-    return respond(request, reply, { page: () => show(reply, { next }, nothingWrong) })
+    if (!(await canSignUp(request, next))) return rejectClosedSignup(request, reply, { next })
+    return respond(request, reply, { page: () => renderPage(reply, { next }, NO_ERRORS) })
   })
 
-  app.post('/signup', { config: { form: withSharedChoice(signupForm) } }, async (request, reply) => {
-    const fields = answered(fieldsOf(request))
-    if (!(await mayJoin(request, fields.next))) {
-      logSecurity(request, 'signup.closed')
-      return closed(request, reply, fields)
+  app.post('/signup', { config: { form: withSharedComputerField(signupForm) } }, async (request, reply) => {
+    const fields = withConfirmedEmail(getFormBody(request))
+    if (!(await canSignUp(request, fields.next))) {
+      logSecurityEvent(request, 'signup.closed')
+      return rejectClosedSignup(request, reply, fields)
     }
-    const form = (question?: EmailDoubt) => ({
+    const formContext = (emailTypo?: EmailTypo) => ({
       error: 'signup',
-      page: (wrong: Wrong) => show(reply, fields, wrong, { question })
+      page: (formErrors: FormErrors) => renderPage(reply, fields, formErrors, { emailTypo })
     })
     const checked = signupForm.check(fields)
-    if (!checked.ok) return respond(request, reply, { ...form(), status: 400, errors: checked.errors })
-    const question = questionOf(fields, checked.value.email)
-    if (question) return respond(request, reply, { ...form(question), status: 400, errors: askAbout(question) })
+    if (!checked.ok) return respond(request, reply, { ...formContext(), status: 400, errors: checked.errors })
+    const emailTypo = findEmailTypoToConfirm(fields, checked.value.email)
+    if (emailTypo)
+      return respond(request, reply, { ...formContext(emailTypo), status: 400, errors: toEmailTypoErrors(emailTypo) })
 
-    const result = await accounts.signUp(request.db, checked.value, visitorOf(request))
+    const result = await accountService.signUp(request.db, checked.value, getClientInfo(request))
     if (result === 'taken') {
-      logSecurity(request, 'signup.taken')
-      return respond(request, reply, { ...form(), status: 400, errors: { email: { key: 'field.emailTaken' } } })
+      logSecurityEvent(request, 'signup.taken')
+      return respond(request, reply, { ...formContext(), status: 400, errors: { email: { key: 'field.emailTaken' } } })
     }
     if ('waitSeconds' in result) {
-      logSecurity(request, 'signup.throttled', result)
-      return askToWait(request, reply, result, 'signup.throttled', form())
+      logSecurityEvent(request, 'signup.throttled', result)
+      return rejectThrottled(request, reply, result, 'signup.throttled', formContext())
     }
     const { account } = result
-    await signIn(request, account, hasSharedChoice(fields))
-    rememberBrowser(request, reply, result)
-    logSecurity(request, 'signup')
+    await signIn(request, account, isSharedComputerChecked(fields))
+    addDeviceToken(request, reply, result)
+    logSecurityEvent(request, 'signup')
     return respond(request, reply, {
-      goTo: safeNext(fields.next),
+      redirectTo: toSafeNextPath(fields.next),
       flash: { kind: 'success', key: 'flash.signedUp', params: { name: account.name } }
     })
   })

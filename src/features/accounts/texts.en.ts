@@ -1,7 +1,7 @@
-import type { Texts } from '../../i18n/catalogue.ts'
-import type { accounts as pt } from './texts.pt.ts'
+import type { Translations } from '../../i18n/catalogue.ts'
+import type { accountTexts as pt } from './texts.pt.ts'
 
-export const accounts: Texts<typeof pt> = {
+export const accountTexts: Translations<typeof pt> = {
   'label.email': 'Email',
   'label.password': 'Password',
   'label.currentPassword': 'Current password',

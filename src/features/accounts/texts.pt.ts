@@ -1,4 +1,4 @@
-export const accounts = {
+export const accountTexts = {
   'label.email': 'E-mail',
   'label.password': 'Palavra-passe',
   'label.currentPassword': 'Palavra-passe atual',

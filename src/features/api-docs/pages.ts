@@ -1,9 +1,9 @@
 import type { FastifyInstance } from 'fastify'
-import { API } from '../../http/api/plugin.ts'
-import { type ProblemCode, problemStatus } from '../../http/api/problem.ts'
-import { paramsOf } from '../../http/response/error-map.ts'
+import { API_PREFIX } from '../../http/api/plugin.ts'
+import { PROBLEM_STATUSES, type ProblemCode } from '../../http/api/problem.ts'
+import { getProblemParams } from '../../http/response/error-map.ts'
 
-interface Media {
+interface MediaType {
   schema?: Schema
 }
 interface Schema {
@@ -25,10 +25,10 @@ interface Operation {
   description?: string
   tags?: string[]
   parameters?: { name: string; in: string; required?: boolean; description?: string; schema?: Schema }[]
-  requestBody?: { content: Record<string, Media> }
-  responses: Record<string, { description: string; content?: Record<string, Media> }>
+  requestBody?: { content: Record<string, MediaType> }
+  responses: Record<string, { description: string; content?: Record<string, MediaType> }>
 }
-interface Description {
+interface OpenApiDocument {
   info: { description: string }
   tags: { name: string; description: string }[]
   paths: Record<string, Record<string, Operation>>
@@ -36,85 +36,92 @@ interface Description {
 }
 
 /** Shows the OpenAPI document as a page, without any third-party script. */
-export function apiPage(app: FastifyInstance, { describe, limit }: { describe: () => object; limit: number }): void {
-  const paramsIn = (code: string) =>
-    code === 'rate_limited' ? { max: limit, wait: '…' } : paramsOf(code as ProblemCode)
-  let shown: object | undefined
+export function registerApiDocsRoute(
+  app: FastifyInstance,
+  { getOpenApiDocument, limit }: { getOpenApiDocument: () => object; limit: number }
+): void {
+  const getMessageParams = (code: string) =>
+    code === 'rate_limited' ? { max: limit, wait: '…' } : getProblemParams(code as ProblemCode)
+  let cachedView: object | undefined
   app.get('/api', (_request, reply) => {
-    shown ??= arrange(describe() as Description)
+    cachedView ??= toViewModel(getOpenApiDocument() as OpenApiDocument)
     return reply.page('site/api', {
-      document: `${API}/openapi.json`,
-      problems: Object.entries(problemStatus).map(([code, status]) => ({ code, status, params: paramsIn(code) })),
-      ...shown
+      document: `${API_PREFIX}/openapi.json`,
+      problems: Object.entries(PROBLEM_STATUSES).map(([code, status]) => ({
+        code,
+        status,
+        params: getMessageParams(code)
+      })),
+      ...cachedView
     })
   })
 }
 
-function arrange({ info, tags, paths, components }: Description) {
+function toViewModel({ info, tags, paths, components }: OpenApiDocument) {
   const operations = Object.entries(paths).flatMap(([path, methods]) =>
-    Object.entries(methods).map(([method, it]) => ({
-      id: it.operationId,
-      tag: it.tags?.[0],
+    Object.entries(methods).map(([method, operation]) => ({
+      id: operation.operationId,
+      tag: operation.tags?.[0],
       method: method.toUpperCase(),
       path,
-      summary: it.summary ?? '',
-      description: it.description ?? '',
-      parameters: (it.parameters ?? []).map(({ name, in: place, required, description, schema }) => ({
+      summary: operation.summary ?? '',
+      description: operation.description ?? '',
+      parameters: (operation.parameters ?? []).map(({ name, in: location, required, description, schema }) => ({
         name,
-        place,
+        location,
         required: required === true,
-        type: typeOf(schema),
+        type: formatType(schema),
         description: description ?? ''
       })),
-      body: mediaOf(it.requestBody?.content),
-      answers: Object.entries(it.responses).map(([status, { description, content }]) => ({
+      body: formatContent(operation.requestBody?.content),
+      responses: Object.entries(operation.responses).map(([status, { description, content }]) => ({
         status,
         description,
-        type: mediaOf(content)
+        type: formatContent(content)
       }))
     }))
   )
   return {
-    about: paragraphs(info.description),
+    about: splitParagraphs(info.description),
     groups: tags
       .map(({ name, description }) => ({ name, description, operations: operations.filter(({ tag }) => tag === name) }))
       .filter(group => group.operations.length > 0),
     schemas: Object.entries(components.schemas).map(([name, schema]) => ({
       name,
       description: schema.description ?? '',
-      example: exampleOf(schema),
-      fields: Object.entries(schema.properties ?? {}).map(([field, it]) => ({
+      example: formatExample(schema),
+      fields: Object.entries(schema.properties ?? {}).map(([field, property]) => ({
         name: field,
-        type: typeOf(it),
+        type: formatType(property),
         required: schema.required?.includes(field) === true,
-        description: it.description ?? ''
+        description: property.description ?? ''
       }))
     }))
   }
 }
 
-const paragraphs = (text: string) => text.replaceAll(/[*`]/g, '').split(/\n{2,}/)
+const splitParagraphs = (text: string) => text.replaceAll(/[*`]/g, '').split(/\n{2,}/)
 
-const nameIn = ({ $ref }: Schema) => $ref?.split('/').at(-1)
+const getRefName = ({ $ref }: Schema) => $ref?.split('/').at(-1)
 
 /** The type of a body; for a file, its media types. */
-function mediaOf(content: Record<string, Media> = {}): string {
+function formatContent(content: Record<string, MediaType> = {}): string {
   const [first] = Object.values(content)
-  return first?.schema?.format === 'binary' ? Object.keys(content).join(' | ') : typeOf(first?.schema)
+  return first?.schema?.format === 'binary' ? Object.keys(content).join(' | ') : formatType(first?.schema)
 }
 
-function typeOf(schema: Schema | undefined): string {
+function formatType(schema: Schema | undefined): string {
   if (!schema) return ''
-  const name = nameIn(schema)
+  const name = getRefName(schema)
   if (name !== undefined) return name
-  if (schema.anyOf) return schema.anyOf.map(typeOf).join(' | ')
+  if (schema.anyOf) return schema.anyOf.map(formatType).join(' | ')
   if (schema.enum) return schema.enum.map(value => JSON.stringify(value)).join(' | ')
-  if (schema.type === 'array') return `${typeOf(schema.items)}[]`
+  if (schema.type === 'array') return `${formatType(schema.items)}[]`
   const type = [schema.type ?? 'any'].flat().join(' | ')
   return schema.format ? `${type} (${schema.format})` : type
 }
 
-function exampleOf({ examples, example }: Schema): string {
-  const given = examples?.[0] ?? example
-  return given === undefined ? '' : JSON.stringify(given, null, 2)
+function formatExample({ examples, example }: Schema): string {
+  const value = examples?.[0] ?? example
+  return value === undefined ? '' : JSON.stringify(value, null, 2)
 }

@@ -1,7 +1,7 @@
-import type { Texts } from '../../i18n/catalogue.ts'
-import type { api as pt } from './texts.pt.ts'
+import type { Translations } from '../../i18n/catalogue.ts'
+import type { apiTexts as pt } from './texts.pt.ts'
 
-export const api: Texts<typeof pt> = {
+export const apiTexts: Translations<typeof pt> = {
   'problem.bad_request': 'No se ha podido leer la petición',
   'problem.bad_request.text': 'Mira en la documentación qué espera esta dirección.',
   'problem.bad_json': 'JSON no válido',

@@ -1,4 +1,4 @@
-export const api = {
+export const apiTexts = {
   'problem.bad_request': 'Não foi possível ler o pedido',
   'problem.bad_request.text': 'Veja na documentação o que este endereço espera.',
   'problem.bad_json': 'JSON inválido',

@@ -1,10 +1,10 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
-import type { Lifecycle } from '../../cluster/server-state.ts'
+import type { ServerState } from '../../cluster/server-state.ts'
 import type { Store } from '../../open-store.ts'
 import type { DbSession } from '../../store/db-session.ts'
 
 /** Short, because the peer that asks has a request waiting. */
-const DATABASE_MS = 250
+const PING_TIMEOUT_MS = 250
 
 /**
  * Pads the answer to more than one packet. Behind a wrong MTU, where only small packets pass, the health check then fails as
@@ -12,50 +12,53 @@ const DATABASE_MS = 250
  */
 const PADDING = ' '.repeat(2000)
 
-export function health(app: FastifyInstance, { lifecycle, store }: { lifecycle: Lifecycle; store: Store }): void {
-  const ready = async (_request: unknown, reply: FastifyReply) => {
-    const { ready, status, reasons } = lifecycle.readiness()
+export function registerHealthRoutes(
+  app: FastifyInstance,
+  { serverState, store }: { serverState: ServerState; store: Store }
+): void {
+  const handleReadiness = async (_request: unknown, reply: FastifyReply) => {
+    const { ready, status, reasons } = serverState.getReadiness()
     reply
       .status(ready ? 200 : 503)
       .header('cache-control', 'no-store')
       .type('application/json; charset=utf-8')
-    return JSON.stringify({ status, reasons, server: lifecycle.serverName }) + PADDING
+    return JSON.stringify({ status, reasons, server: serverState.serverName }) + PADDING
   }
 
-  app.get('/health', ready)
-  app.get('/health/ready', ready)
+  app.get('/health', handleReadiness)
+  app.get('/health/ready', handleReadiness)
 
   // A server that answers is alive, also while it drains: a restart would not help.
   app.get('/health/live', async (_request, reply) => {
     reply.header('cache-control', 'no-store')
-    return { status: 'live', reasons: [], server: lifecycle.serverName }
+    return { status: 'live', reasons: [], server: serverState.serverName }
   })
 
   // Tells peers whether this server reaches the database and can write. Concurrent requests share one ping.
-  let asking: Promise<boolean> | undefined
-  const ask = (db: DbSession): Promise<boolean> => {
-    if (lifecycle.isDraining || lifecycle.database !== 'heard') return Promise.resolve(false)
-    asking ??= db
-      .ping(DATABASE_MS)
+  let pendingPing: Promise<boolean> | undefined
+  const pingDatabase = (db: DbSession): Promise<boolean> => {
+    if (serverState.isDraining || serverState.databaseReachability !== 'reachable') return Promise.resolve(false)
+    pendingPing ??= db
+      .ping(PING_TIMEOUT_MS)
       .then(
         () => true,
         () => false
       )
       .finally(() => {
-        asking = undefined
+        pendingPing = undefined
       })
-    return asking
+    return pendingPing
   }
   app.get('/health/database', async (_request: FastifyRequest, reply) => {
-    const answers = await ask(store.beginJob('health', DATABASE_MS))
-    reply.status(answers ? 200 : 503).header('cache-control', 'no-store')
+    const isReachable = await pingDatabase(store.createJobSession('health', PING_TIMEOUT_MS))
+    reply.status(isReachable ? 200 : 503).header('cache-control', 'no-store')
     return {
-      status: answers ? 'reachable' : 'unreachable',
-      reasons: answers ? [] : ['the database does not answer'],
-      server: lifecycle.serverName,
-      instance: lifecycle.instance,
+      status: isReachable ? 'reachable' : 'unreachable',
+      reasons: isReachable ? [] : ['the database does not answer'],
+      server: serverState.serverName,
+      instance: serverState.instance,
       // A peer may leave its requests to this server only if it can write and balancers take it as ready.
-      writes: answers && !lifecycle.isReadOnly && lifecycle.readiness().ready
+      writes: isReachable && !serverState.isReadOnly && serverState.getReadiness().ready
     }
   })
 }

@@ -1,35 +1,35 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
-import { watchSlowNodes } from '../../cluster/slow-nodes.ts'
+import { createSlowNodeFinder } from '../../cluster/slow-nodes.ts'
 import type { Config } from '../../config/config.ts'
 import { respond } from '../../http/response/respond.ts'
-import { askNode, type IdentityOptions } from './server-page.ts'
+import { fetchDatabaseNode, type ServerInfoDeps } from './server-page.ts'
 
 /** `/cluster`, for demonstrations: who answers, by which way, and whether anything that was acknowledged is missing. */
-export function clusterPage(
+export function registerClusterRoute(
   app: FastifyInstance,
-  { config, lifecycle, store }: IdentityOptions & { config: Config }
+  { config, serverState, store }: ServerInfoDeps & { config: Config }
 ): void {
-  const findSlowNodes = watchSlowNodes(store)
-  const sessionOf = ({ session: { signedIn } }: FastifyRequest) =>
+  const findSlowNodes = createSlowNodeFinder(store)
+  const describeSession = ({ session: { signedIn } }: FastifyRequest) =>
     signedIn
       ? { madeOn: signedIn.madeOn, since: new Date(signedIn.createdAt).toISOString(), email: signedIn.account.email }
       : null
 
   app.get('/cluster', { config: { worksInOutage: true } }, async (request, reply) => {
-    const session = sessionOf(request)
+    const session = describeSession(request)
     return respond(request, reply, {
       json: () => {
         // Scripts must not take an outage for being signed out.
         if (request.outage) throw request.outage
         return {
-          server: lifecycle.serverName,
+          server: serverState.serverName,
           databaseNode: request.db.node ?? null,
           slowNodes: findSlowNodes(),
           session
         }
       },
       page: async () => {
-        const { node } = await askNode(request, store)
+        const { node } = await fetchDatabaseNode(request, store)
         return reply.page('site/cluster', {
           node,
           slowNodes: findSlowNodes().join(', '),
@@ -37,7 +37,7 @@ export function clusterPage(
           session: session && {
             server: session.madeOn,
             since: session.since,
-            now: lifecycle.serverName
+            now: serverState.serverName
           },
           signup: config.signup
         })

@@ -1,7 +1,7 @@
-import type { Texts } from '../../i18n/catalogue.ts'
-import type { cluster as pt } from './texts.pt.ts'
+import type { Translations } from '../../i18n/catalogue.ts'
+import type { clusterTexts as pt } from './texts.pt.ts'
 
-export const cluster: Texts<typeof pt> = {
+export const clusterTexts: Translations<typeof pt> = {
   'server.title': 'Este servidor',
   'server.text': 'Cualquier servidor puede responder a cualquier petición. Este ha respondido a la tuya.',
   'server.name': 'Servidor',

@@ -1,4 +1,4 @@
-export const cluster = {
+export const clusterTexts = {
   'server.title': 'Este servidor',
   'server.text': 'Qualquer servidor pode responder a qualquer pedido. Este respondeu ao seu.',
   'server.name': 'Servidor',

@@ -1,29 +1,29 @@
 import Type from 'typebox'
-import { listParams } from '../../http/api/resources/item.ts'
-import { ref } from '../../http/api/response-schemas.ts'
+import { listParamsSchema } from '../../http/api/resources/item.ts'
+import { schemaRef } from '../../http/api/response-schemas.ts'
 
-const MOST = 100
+const MAX_PAGE_SIZE = 100
 
-const removedSchema = Type.Object(
+const removedItemSchema = Type.Object(
   {
     id: Type.String({ description: 'The id that it had.' }),
     removed: Type.Boolean({ const: true, description: 'It is no longer on the list.' })
   },
   { $id: 'RemovedItem', description: 'That an item is gone.', examples: [{ id: '17', removed: true }] }
 )
-const sinceSchema = Type.Object(
+const changesSinceSchema = Type.Object(
   {
     version: Type.Integer({ description: 'The version of the list by now: what to ask for next time.' }),
     full: Type.Boolean({
       description: 'Whether these are all items of the list: whatever else the program has is no longer there.'
     }),
-    items: Type.Array(Type.Union([ref('Item'), ref('RemovedItem')]), {
+    items: Type.Array(Type.Union([schemaRef('Item'), schemaRef('RemovedItem')]), {
       description: 'The items that were touched since, as they are now; those that are gone have `removed`.'
     })
   },
   { $id: 'Changes', description: 'What happened to a list since a version.' }
 )
-export const sinceQuery = Type.Object(
+export const changesSinceQuerySchema = Type.Object(
   {
     since: Type.Optional(
       Type.Integer({
@@ -35,7 +35,7 @@ export const sinceQuery = Type.Object(
   { additionalProperties: false }
 )
 
-const fieldsSchema = Type.Object(
+const itemFieldsSchema = Type.Object(
   {
     name: Type.Optional(Type.String()),
     quantity: Type.Optional(Type.Number()),
@@ -49,7 +49,7 @@ const fieldsSchema = Type.Object(
 )
 const roleOrNull = (description: string) =>
   Type.Union([Type.String({ enum: ['owner', 'writer', 'reader'] }), Type.Null()], { description })
-const entrySchema = Type.Object(
+const historyEntrySchema = Type.Object(
   {
     version: Type.Integer({ description: 'The number of the change.' }),
     kind: Type.String({
@@ -80,8 +80,10 @@ const entrySchema = Type.Object(
     items: Type.Array(
       Type.Object({
         id: Type.String({ description: 'The item.' }),
-        before: Type.Union([ref('Fields'), Type.Null()], { description: 'What it was; null where it was not there.' }),
-        after: Type.Union([ref('Fields'), Type.Null()], { description: 'What it became; null where it is gone.' })
+        before: Type.Union([schemaRef('Fields'), Type.Null()], {
+          description: 'What it was; null where it was not there.'
+        }),
+        after: Type.Union([schemaRef('Fields'), Type.Null()], { description: 'What it became; null where it is gone.' })
       }),
       { description: 'What it did to which items.' }
     )
@@ -90,19 +92,19 @@ const entrySchema = Type.Object(
 )
 const historySchema = Type.Object(
   {
-    changes: Type.Array(ref('HistoryEntry'), { description: 'The latest first.' }),
+    changes: Type.Array(schemaRef('HistoryEntry'), { description: 'The latest first.' }),
     next: Type.Union([Type.String(), Type.Null()], {
       description: 'The path of the page of older ones; null on the last.'
     })
   },
   { $id: 'History', description: 'What happened to a list, for a year back.' }
 )
-export const historyQuery = Type.Object(
+export const historyQuerySchema = Type.Object(
   {
     limit: Type.Optional(
       Type.Integer({
         minimum: 1,
-        maximum: MOST,
+        maximum: MAX_PAGE_SIZE,
         default: 50,
         description: 'Changes on a page; fewer if they are large.'
       })
@@ -126,10 +128,17 @@ export const undoSinceSchema = Type.Object(
     examples: [{ since: 12 }]
   }
 )
-export const changeParams = Type.Object({
-  ...listParams.properties,
+export const changeParamsSchema = Type.Object({
+  ...listParamsSchema.properties,
   version: Type.String({ description: 'The number of a change.', examples: ['12'] })
 })
 
 /** The named schemas of the OpenAPI document. */
-export const historySchemas = [removedSchema, sinceSchema, fieldsSchema, entrySchema, historySchema, undoSinceSchema]
+export const historySchemas = [
+  removedItemSchema,
+  changesSinceSchema,
+  itemFieldsSchema,
+  historyEntrySchema,
+  historySchema,
+  undoSinceSchema
+]

@@ -1,114 +1,131 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import type { Static } from 'typebox'
 import { Problem } from '../../http/api/problem.ts'
-import { keyOf, noQuery, replayed, writeHeaders } from '../../http/api/request.ts'
-import { asChange, itemAsJson, itemIdOf, listParams } from '../../http/api/resources/item.ts'
-import { answers, OF_WRITES, ref } from '../../http/api/response-schemas.ts'
-import { refusal } from '../../http/response/error-map.ts'
-import { GUEST } from '../../lists/access.ts'
+import { emptyQuerySchema, getIdempotencyKey, markIfReplayed, writeHeadersSchema } from '../../http/api/request.ts'
+import { getPublicItemId, listParamsSchema, toChangeJson, toItemJson } from '../../http/api/resources/item.ts'
+import { responseSchemas, schemaRef, WRITE_ERROR_STATUSES } from '../../http/api/response-schemas.ts'
+import { problemForReason } from '../../http/response/error-map.ts'
+import { GUEST_ACTOR_ID } from '../../lists/access.ts'
 import type { ItemContent } from '../../lists/changes/diff.ts'
-import type { History, HistoryEntry } from '../../lists/history/service.ts'
+import type { HistoryEntry, HistoryService } from '../../lists/history/service.ts'
 import { parseVersion } from '../../lists/ids.ts'
-import { ONE } from '../../lists/items/quantity.ts'
-import type { Carts } from '../../lists/items/service.ts'
-import { hashesIn } from '../../lists/pictures/hashes.ts'
-import { changeParams, historyQuery, historySchemas, sinceQuery, type undoSinceSchema } from './api-schema.ts'
+import { QUANTITY_SCALE } from '../../lists/items/quantity.ts'
+import type { ItemService } from '../../lists/items/service.ts'
+import { parsePictureHashes } from '../../lists/pictures/hashes.ts'
+import {
+  changeParamsSchema,
+  changesSinceQuerySchema,
+  historyQuerySchema,
+  historySchemas,
+  type undoSinceSchema
+} from './api-schema.ts'
 
 /** A version that no list will ever have. */
-const NEVER = Number.MAX_SAFE_INTEGER
+const UNREACHABLE_VERSION = Number.MAX_SAFE_INTEGER
 
-const asFields = (content: Partial<ItemContent> | null) => {
+const toItemFieldsJson = (content: Partial<ItemContent> | null) => {
   if (content === null) return null
   const { type, thousandths, unit, shop, note, doneAt, pictures } = content
   return {
     name: type,
-    quantity: thousandths === undefined ? undefined : thousandths / ONE,
+    quantity: thousandths === undefined ? undefined : thousandths / QUANTITY_SCALE,
     ...{ unit, shop, note },
     done: doneAt === undefined ? undefined : doneAt !== null,
-    pictures: pictures === undefined ? undefined : hashesIn(pictures)
+    pictures: pictures === undefined ? undefined : parsePictureHashes(pictures)
   }
 }
 
-const asJson = (
+const toHistoryEntryJson = (
   { version, kind, at, accountId, who, canUndo, undoneBy, detail }: HistoryEntry,
-  idOf: (id: number) => string
+  toPublicId: (id: number) => string
 ) => ({
   ...{ version, kind, at: new Date(at).toISOString(), who, canUndo, undoneBy },
-  ...(accountId === GUEST && { byGuest: true }),
+  ...(accountId === GUEST_ACTOR_ID && { byGuest: true }),
   ...(detail.undoes !== undefined && { undoes: detail.undoes }),
   ...(detail.member && {
     member: { ...detail.member, id: String(detail.member.id), name: detail.member.name || null }
   }),
   items: detail.items.map(({ id, before, after }) => ({
-    id: idOf(id),
-    before: asFields(before),
-    after: asFields(after)
+    id: toPublicId(id),
+    before: toItemFieldsJson(before),
+    after: toItemFieldsJson(after)
   }))
 })
 
-export function historyApi(api: FastifyInstance, { history, carts }: { history: History; carts: Carts }): void {
+export function registerHistoryApiRoutes(
+  api: FastifyInstance,
+  { historyService, itemService }: { historyService: HistoryService; itemService: ItemService }
+): void {
   for (const schema of historySchemas) api.addSchema(schema)
-  const about = { tags: ['changes'], params: listParams }
+  const baseSchema = { tags: ['changes'], params: listParamsSchema }
 
   /** Returns a function that gives an item's id in the API. Ids that the changes lack are read from the items. */
-  const idsIn = async ({ db, list }: FastifyRequest, entries: readonly HistoryEntry[]) => {
-    const all = entries.flatMap(({ detail }) => detail.items)
-    const said = new Map<number, string>()
-    for (const { id, before, after } of all) {
+  const loadPublicIds = async ({ db, list }: FastifyRequest, entries: readonly HistoryEntry[]) => {
+    const itemChanges = entries.flatMap(({ detail }) => detail.items)
+    const idsFromChanges = new Map<number, string>()
+    for (const { id, before, after } of itemChanges) {
       const { uid } = { ...before, ...after }
-      if (uid !== undefined && !said.has(id)) said.set(id, itemIdOf({ id, uid }))
+      if (uid !== undefined && !idsFromChanges.has(id)) idsFromChanges.set(id, getPublicItemId({ id, uid }))
     }
-    const others = [...new Set(all.map(({ id }) => id).filter(id => !said.has(id)))]
-    const found = await carts.uidsOf(db, list.ownerId, others)
-    return (id: number) => said.get(id) ?? found.get(id) ?? String(id)
+    const missingIds = [...new Set(itemChanges.map(({ id }) => id).filter(id => !idsFromChanges.has(id)))]
+    const idsFromItems = await itemService.findUids(db, list.ownerId, missingIds)
+    return (id: number) => idsFromChanges.get(id) ?? idsFromItems.get(id) ?? String(id)
   }
 
-  api.get<{ Querystring: Static<typeof sinceQuery> }>(
+  api.get<{ Querystring: Static<typeof changesSinceQuerySchema> }>(
     '/lists/:list/changes',
     {
       config: { readsHistory: true },
       schema: {
-        ...about,
+        ...baseSchema,
         operationId: 'listChanges',
         summary: 'What happened to a list since a version',
-        querystring: sinceQuery,
-        response: answers({ description: 'The changes.', body: ref('Changes') }, 404)
+        querystring: changesSinceQuerySchema,
+        response: responseSchemas({ description: 'The changes.', body: schemaRef('Changes') }, 404)
       }
     },
     async request => {
-      const found = await history.since(request.db, request.list, request.query.since ?? NEVER)
-      if (!found) throw new Problem('not_found')
-      const { version, full, items, removed } = found
+      const changes = await historyService.findChangesSince(
+        request.db,
+        request.list,
+        request.query.since ?? UNREACHABLE_VERSION
+      )
+      if (!changes) throw new Problem('not_found')
+      const { version, full, items, removed } = changes
       return {
         version,
         full,
         items: [
-          ...items.map(item => itemAsJson(item, request.list.id)),
-          ...removed.map(item => ({ id: itemIdOf(item), removed: true }))
+          ...items.map(item => toItemJson(item, request.list.id)),
+          ...removed.map(item => ({ id: getPublicItemId(item), removed: true }))
         ]
       }
     }
   )
 
-  api.get<{ Querystring: Static<typeof historyQuery> }>(
+  api.get<{ Querystring: Static<typeof historyQuerySchema> }>(
     '/lists/:list/history',
     {
       config: { readsHistory: true },
       schema: {
-        ...about,
+        ...baseSchema,
         operationId: 'listHistory',
         summary: 'Who did what to a list, and when',
-        querystring: historyQuery,
-        response: answers({ description: 'A page of changes.', body: ref('History') }, 404)
+        querystring: historyQuerySchema,
+        response: responseSchemas({ description: 'A page of changes.', body: schemaRef('History') }, 404)
       }
     },
     async request => {
       const { limit = 50, before } = request.query
-      const { entries, older } = await history.page(request.db, request.list, { limit, ...(before && { before }) })
-      if (entries.length === 0 && !(await carts.isThere(request.db, request.list))) throw new Problem('not_found')
-      const idOf = await idsIn(request, entries)
+      const { entries, older } = await historyService.getPage(request.db, request.list, {
+        limit,
+        ...(before && { before })
+      })
+      if (entries.length === 0 && !(await itemService.listExists(request.db, request.list)))
+        throw new Problem('not_found')
+      const toPublicId = await loadPublicIds(request, entries)
       return {
-        changes: entries.map(entry => asJson(entry, idOf)),
+        changes: entries.map(entry => toHistoryEntryJson(entry, toPublicId)),
         next: older === undefined ? null : `${request.list.base}/history?limit=${limit}&before=${older}`
       }
     }
@@ -119,25 +136,25 @@ export function historyApi(api: FastifyInstance, { history, carts }: { history: 
     {
       config: { readsHistory: true },
       schema: {
-        ...about,
+        ...baseSchema,
         operationId: 'undoChange',
         summary: 'Take a change back, within 30 days',
-        querystring: noQuery,
-        params: changeParams,
-        headers: writeHeaders,
-        response: answers(
-          { description: 'The change that took it back, which can be undone itself.', body: ref('Change') },
-          ...OF_WRITES,
+        querystring: emptyQuerySchema,
+        params: changeParamsSchema,
+        headers: writeHeadersSchema,
+        response: responseSchemas(
+          { description: 'The change that took it back, which can be undone itself.', body: schemaRef('Change') },
+          ...WRITE_ERROR_STATUSES,
           404
         )
       }
     },
     async (request, reply) => {
-      const version = parseVersion((request.params as Static<typeof changeParams>).version)
+      const version = parseVersion((request.params as Static<typeof changeParamsSchema>).version)
       if (!version) throw new Problem('not_found')
-      const outcome = await history.undo(request.db, request.list, version, keyOf(request))
-      if (!('listId' in outcome)) throw refusal(outcome.status)
-      return replayed(reply, outcome.status).send(asChange(outcome))
+      const outcome = await historyService.undo(request.db, request.list, version, getIdempotencyKey(request))
+      if (!('listId' in outcome)) throw problemForReason(outcome.status)
+      return markIfReplayed(reply, outcome.status).send(toChangeJson(outcome))
     }
   )
 
@@ -146,24 +163,32 @@ export function historyApi(api: FastifyInstance, { history, carts }: { history: 
     {
       config: { readsHistory: true },
       schema: {
-        ...about,
+        ...baseSchema,
         operationId: 'undoSince',
         summary: 'Undo all that happened since a version, within 30 days',
-        querystring: noQuery,
-        headers: writeHeaders,
-        body: ref('UndoSince'),
-        response: answers(
-          { description: 'The one change that took it all back, which can be undone itself.', body: ref('Change') },
-          ...OF_WRITES,
+        querystring: emptyQuerySchema,
+        headers: writeHeadersSchema,
+        body: schemaRef('UndoSince'),
+        response: responseSchemas(
+          {
+            description: 'The one change that took it all back, which can be undone itself.',
+            body: schemaRef('Change')
+          },
+          ...WRITE_ERROR_STATUSES,
           404
         )
       }
     },
     async (request, reply) => {
-      const outcome = await history.undoSince(request.db, request.list, request.body.since, keyOf(request))
+      const outcome = await historyService.undoSince(
+        request.db,
+        request.list,
+        request.body.since,
+        getIdempotencyKey(request)
+      )
       if (outcome.status === 'notThere') throw new Problem('nothing_to_undo')
-      if (!('listId' in outcome)) throw refusal(outcome.status)
-      return replayed(reply, outcome.status).send(asChange(outcome))
+      if (!('listId' in outcome)) throw problemForReason(outcome.status)
+      return markIfReplayed(reply, outcome.status).send(toChangeJson(outcome))
     }
   )
 }

@@ -1,52 +1,55 @@
-import type { Language, MessageKey, Params, Translate } from '../../i18n/index.ts'
-import { type Detail, type ItemChange, type ItemContent, isTouched } from '../../lists/changes/diff.ts'
+import type { Language, MessageKey, MessageParams, Translate } from '../../i18n/index.ts'
+import { type ChangeDetail, type ItemChange, type ItemContent, isEffectiveChange } from '../../lists/changes/diff.ts'
 import type { HistoryEntry } from '../../lists/history/service.ts'
-import { amountBeside, formatAmount, ONE } from '../../lists/items/quantity.ts'
-import { isolated } from '../../shared/text.ts'
+import { formatAmount, formatAmountLabel, QUANTITY_SCALE } from '../../lists/items/quantity.ts'
+import { isolateBidi } from '../../shared/text.ts'
 import type { ChangeKind } from '../../store/tables.ts'
 
 /** Looks up what a change does not say of its items and lists. */
-export interface Known {
+export interface HistoryTextContext {
   t: Translate
   lang: Language
-  item(id: number): Partial<ItemContent> | undefined
+  findItem(id: number): Partial<ItemContent> | undefined
   /** A list's name; undefined for one that is gone. */
-  list(id: number): string | undefined
+  findListName(id: number): string | undefined
   /** What this list is called where it has no name. */
-  unnamed: string
+  defaultListName: string
 }
 
 /** A sentence names so many items, and counts the others. */
-const NAMED = 4
+const MAX_NAMED_ITEMS = 4
 
-type Words = Partial<Record<'one' | 'many', MessageKey>>
-const OF_ITEMS = {
+type PluralKeys = Partial<Record<'one' | 'many', MessageKey>>
+const ITEM_MESSAGE_KEYS = {
   added: { one: 'history.added', many: 'history.addedMany' },
   removed: { one: 'history.removed', many: 'history.removedMany' },
   cleared: { one: 'history.cleared', many: 'history.clearedMany' },
   ticked: { one: 'history.ticked', many: 'history.tickedMany' },
   unticked: { one: 'history.unticked', many: 'history.untickedMany' }
-} as const satisfies Record<string, Words>
+} as const satisfies Record<string, PluralKeys>
 
 /** What a change did, in a sentence without its subject. */
-export function inWords(entry: HistoryEntry, known: Known): string {
-  const { t } = known
-  const { items, list, undoes, again, pair, from } = entry.detail
-  const touched = items.filter(isTouched)
-  const said = (words: keyof typeof OF_ITEMS, changed: readonly ItemChange[]) =>
+export function describeHistoryEntry(entry: HistoryEntry, context: HistoryTextContext): string {
+  const { t } = context
+  const { items, list, undoes, again: isRedo, pair, from } = entry.detail
+  const touched = items.filter(isEffectiveChange)
+  const describeItems = (action: keyof typeof ITEM_MESSAGE_KEYS, changed: readonly ItemChange[]) =>
     changed.length === 1
-      ? t(OF_ITEMS[words].one, { name: nameOf(changed[0] as ItemChange, known) })
-      : t(OF_ITEMS[words].many, { count: changed.length, names: namesOf(changed, known) })
-  const listCalled = (id: number | undefined) =>
-    (id === undefined ? undefined : known.list(id)) ?? t('history.otherList')
-  const counted = (key: MessageKey, params: Params = {}) =>
-    t(key, { ...params, count: touched.length, names: namesOf(touched, known) })
+      ? t(ITEM_MESSAGE_KEYS[action].one, { name: formatItem(changed[0] as ItemChange, context) })
+      : t(ITEM_MESSAGE_KEYS[action].many, { count: changed.length, names: formatItems(changed, context) })
+  const getListName = (id: number | undefined) =>
+    (id === undefined ? undefined : context.findListName(id)) ?? t('history.otherList')
+  const translateWithItems = (key: MessageKey, params: MessageParams = {}) =>
+    t(key, { ...params, count: touched.length, names: formatItems(touched, context) })
 
   switch (entry.kind) {
     case 'make':
       return t(list?.after.isTemplate ? 'history.madeTemplate' : 'history.made', { name: list?.after.name ?? '' })
     case 'rename':
-      return t('history.renamed', { before: list?.before.name || known.unnamed, after: list?.after.name ?? '' })
+      return t('history.renamed', {
+        before: list?.before.name || context.defaultListName,
+        after: list?.after.name ?? ''
+      })
     case 'template':
       return t(list?.after.isTemplate ? 'history.isTemplate' : 'history.isNoTemplate')
     case 'away':
@@ -58,36 +61,36 @@ export function inWords(entry: HistoryEntry, known: Known): string {
     case 'restore':
       return t('history.restored')
     case 'member':
-      return memberInWords(entry, known)
+      return describeMemberChange(entry, context)
     case 'undo':
       if (undoes === undefined) return t('history.restoredVersion')
-      return again
-        ? t('history.again', { what: inWords({ ...entry, kind: kindOf(entry.detail) }, known) })
-        : t('history.undid', { what: inWords(undoneIn(entry), known) })
+      return isRedo
+        ? t('history.again', { what: describeHistoryEntry({ ...entry, kind: inferChangeKind(entry.detail) }, context) })
+        : t('history.undid', { what: describeHistoryEntry(invertEntry(entry), context) })
   }
   if (touched.length === 0) return t('history.nothing')
   switch (entry.kind) {
     case 'remove':
-      return said('removed', touched)
+      return describeItems('removed', touched)
     case 'clear':
-      return said('cleared', touched)
+      return describeItems('cleared', touched)
     case 'picture': {
       const [change] = touched as [ItemChange]
-      const isMore = (change.after?.pictures ?? '').length > (change.before?.pictures ?? '').length
-      return t(isMore ? 'history.pictureAdded' : 'history.pictureRemoved', { name: nameOf(change, known) })
+      const isAdded = (change.after?.pictures ?? '').length > (change.before?.pictures ?? '').length
+      return t(isAdded ? 'history.pictureAdded' : 'history.pictureRemoved', { name: formatItem(change, context) })
     }
     case 'copy':
-      return counted('history.copied', { list: listCalled(from) })
+      return translateWithItems('history.copied', { list: getListName(from) })
     case 'move':
-      return counted(touched[0]?.after === null ? 'history.movedAway' : 'history.movedHere', {
-        list: listCalled(pair?.listId)
+      return translateWithItems(touched[0]?.after === null ? 'history.movedAway' : 'history.movedHere', {
+        list: getListName(pair?.listId)
       })
     case 'tick': {
       const done = touched.filter(({ after }) => after?.doneAt)
       const open = touched.filter(({ after }) => !after?.doneAt)
       return [
-        ...(done.length > 0 ? [said('ticked', done)] : []),
-        ...(open.length > 0 ? [said('unticked', open)] : [])
+        ...(done.length > 0 ? [describeItems('ticked', done)] : []),
+        ...(open.length > 0 ? [describeItems('unticked', open)] : [])
       ].join(' ')
     }
   }
@@ -95,26 +98,26 @@ export function inWords(entry: HistoryEntry, known: Known): string {
   const edited = touched.filter(({ before, after }) => before !== null && after !== null)
   // Another reading of the same text took the place of these.
   const replaced = touched.filter(({ after }) => after === null)
-  const sentences = added.length > 0 ? [said('added', added)] : []
-  if (replaced.length > 0) sentences.push(said('removed', replaced))
-  for (const change of edited.slice(0, NAMED)) sentences.push(editInWords(change, known))
-  if (edited.length > NAMED) sentences.push(t('history.andMore', { count: edited.length - NAMED }))
+  const sentences = added.length > 0 ? [describeItems('added', added)] : []
+  if (replaced.length > 0) sentences.push(describeItems('removed', replaced))
+  for (const change of edited.slice(0, MAX_NAMED_ITEMS)) sentences.push(describeEdit(change, context))
+  if (edited.length > MAX_NAMED_ITEMS) sentences.push(t('history.andMore', { count: edited.length - MAX_NAMED_ITEMS }))
   return sentences.join(' ')
 }
 
 /** Reconstructs the change that an undo took back, by reversing what the undo did. */
-function undoneIn(entry: HistoryEntry): HistoryEntry {
+function invertEntry(entry: HistoryEntry): HistoryEntry {
   const { items, list, pair } = entry.detail
-  const before = items.filter(isTouched).map(({ id, before, after }) => ({ id, before: after, after: before }))
+  const before = items.filter(isEffectiveChange).map(({ id, before, after }) => ({ id, before: after, after: before }))
   const detail = {
     items: before,
     ...(pair && { pair }),
     ...(list && { list: { before: list.after, after: list.before } })
   }
-  return { ...entry, kind: kindOf(detail), detail }
+  return { ...entry, kind: inferChangeKind(detail), detail }
 }
 
-function kindOf({ items, list, pair }: Detail): ChangeKind {
+function inferChangeKind({ items, list, pair }: ChangeDetail): ChangeKind {
   if (list) {
     if ('name' in list.after) return 'rename'
     if ('isTemplate' in list.after) return 'template'
@@ -129,30 +132,30 @@ function kindOf({ items, list, pair }: Detail): ChangeKind {
 }
 
 /** An item as `laranjas (2 kg)`: `2 kg de laranjas` would need the grammar of each language. */
-function nameOf({ id, before, after }: ItemChange, { t, lang, item }: Known): string {
-  const known = { ...item(id), ...before, ...after }
-  if (known.type === undefined) return t('history.someItem')
-  const { type, thousandths = ONE, unit = '' } = known
-  const amount = before && after ? '' : amountBeside(thousandths, unit, lang)
-  return amount ? `${isolated(type)} (${isolated(amount)})` : isolated(type)
+function formatItem({ id, before, after }: ItemChange, { t, lang, findItem }: HistoryTextContext): string {
+  const content = { ...findItem(id), ...before, ...after }
+  if (content.type === undefined) return t('history.someItem')
+  const { type, thousandths = QUANTITY_SCALE, unit = '' } = content
+  const amount = before && after ? '' : formatAmountLabel(thousandths, unit, lang)
+  return amount ? `${isolateBidi(type)} (${isolateBidi(amount)})` : isolateBidi(type)
 }
 
-function namesOf(changes: readonly ItemChange[], known: Known): string {
-  const names = changes.slice(0, NAMED).map(change => nameOf(change, known))
+function formatItems(changes: readonly ItemChange[], context: HistoryTextContext): string {
+  const names = changes.slice(0, MAX_NAMED_ITEMS).map(change => formatItem(change, context))
   const more = changes.length - names.length
-  return more > 0 ? known.t('history.namesAndMore', { names: names.join(', '), count: more }) : names.join(', ')
+  return more > 0 ? context.t('history.namesAndMore', { names: names.join(', '), count: more }) : names.join(', ')
 }
 
 /** One item's fields, each with what it was and what it became. */
-function editInWords(change: ItemChange, { t, lang, item }: Known): string {
+function describeEdit(change: ItemChange, { t, lang, findItem }: HistoryTextContext): string {
   const { before, after } = change
-  const all = { ...item(change.id), ...before }
+  const content = { ...findItem(change.id), ...before }
   const parts: string[] = []
-  const was = { thousandths: all.thousandths ?? ONE, unit: all.unit ?? '' }
-  const became = { ...was, ...pickAmount(after) }
-  if (was.thousandths !== became.thousandths || was.unit !== became.unit) {
-    const amount = (it: typeof was) => formatAmount(it.thousandths, it.unit, lang)
-    parts.push(t('history.field.amount', { before: amount(was), after: amount(became) }))
+  const oldAmount = { thousandths: content.thousandths ?? QUANTITY_SCALE, unit: content.unit ?? '' }
+  const newAmount = { ...oldAmount, ...pickAmount(after) }
+  if (oldAmount.thousandths !== newAmount.thousandths || oldAmount.unit !== newAmount.unit) {
+    const format = (value: typeof oldAmount) => formatAmount(value.thousandths, value.unit, lang)
+    parts.push(t('history.field.amount', { before: format(oldAmount), after: format(newAmount) }))
   }
   for (const field of ['type', 'shop', 'note'] as const) {
     const [from, to] = [before?.[field], after?.[field]]
@@ -163,7 +166,7 @@ function editInWords(change: ItemChange, { t, lang, item }: Known): string {
   if (after?.doneAt !== undefined && before?.doneAt !== after.doneAt) {
     parts.push(t(after.doneAt === null ? 'history.field.open' : 'history.field.done'))
   }
-  return t('history.edited', { name: all.type ?? t('history.someItem'), what: parts.join('; ') })
+  return t('history.edited', { name: content.type ?? t('history.someItem'), what: parts.join('; ') })
 }
 
 const pickAmount = (content: Partial<ItemContent> | null) => ({
@@ -172,9 +175,9 @@ const pickAmount = (content: Partial<ItemContent> | null) => ({
 })
 
 /** A member who changes their own membership joins or leaves. Any other change is the owner's. */
-function memberInWords({ detail: { member }, accountId }: HistoryEntry, { t }: Known): string {
+function describeMemberChange({ detail: { member }, accountId }: HistoryEntry, { t }: HistoryTextContext): string {
   if (!member) return t('history.nothing')
   const { id, name, after } = member
   if (id === Math.abs(accountId)) return t(after === null ? 'history.left' : 'history.joined')
-  return t(`history.member.${after ?? 'none'}`, { name: name ? isolated(name) : t('history.deletedMember') })
+  return t(`history.member.${after ?? 'none'}`, { name: name ? isolateBidi(name) : t('history.deletedMember') })
 }

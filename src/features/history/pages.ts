@@ -1,171 +1,191 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
-import { nameOfList } from '../../http/auth/list-access.ts'
-import { fieldsOf } from '../../http/request/body-parser.ts'
-import { languageOf, translateFor, wantsJson } from '../../http/request/language.ts'
-import { pageKey, refuseButton } from '../../http/response/form-actions.ts'
+import { listDisplayName } from '../../http/auth/list-access.ts'
+import { getFormBody } from '../../http/request/body-parser.ts'
+import { getRequestLanguage, getRequestTranslator, wantsJson } from '../../http/request/language.ts'
+import { formIdempotencyKey, rejectAction } from '../../http/response/form-actions.ts'
 import { respond } from '../../http/response/respond.ts'
 import { formatDate, formatDateTime } from '../../i18n/index.ts'
-import { GUEST, suffices } from '../../lists/access.ts'
+import { GUEST_ACTOR_ID, hasRole } from '../../lists/access.ts'
 import type { ItemContent } from '../../lists/changes/diff.ts'
-import type { History, HistoryEntry } from '../../lists/history/service.ts'
-import { findNamed, parseVersion } from '../../lists/ids.ts'
-import { amountBeside } from '../../lists/items/quantity.ts'
-import type { Carts } from '../../lists/items/service.ts'
-import { problemText } from '../../lists/pictures/problems.ts'
-import type { Pictures } from '../../lists/pictures/service.ts'
-import { listButtons } from '../../lists/schema.ts'
-import type { Lists } from '../../lists/service.ts'
-import { groupByShop, unordered } from '../../lists/shops/groups.ts'
-import { newKey } from '../../shared/crypto.ts'
-import { notFound } from '../../shared/errors.ts'
+import type { HistoryEntry, HistoryService } from '../../lists/history/service.ts'
+import { findListById, parseVersion } from '../../lists/ids.ts'
+import { formatAmountLabel } from '../../lists/items/quantity.ts'
+import type { ItemService } from '../../lists/items/service.ts'
+import { getStorageProblemKey } from '../../lists/pictures/problems.ts'
+import type { PictureService } from '../../lists/pictures/service.ts'
+import { listActionForm } from '../../lists/schema.ts'
+import type { ListService } from '../../lists/service.ts'
+import { EMPTY_ORDERING, groupByShop } from '../../lists/shops/groups.ts'
+import { generateUniqueKey } from '../../shared/crypto.ts'
+import { notFoundError } from '../../shared/errors.ts'
 import type { RawForm } from '../../shared/form-schema.ts'
-import { inWords, type Known } from './describe-change.ts'
-import { type HistoryLine, linesOf } from './group-changes.ts'
+import { describeHistoryEntry, type HistoryTextContext } from './describe-change.ts'
+import { groupHistoryEntries, type HistoryGroup } from './group-changes.ts'
 
 /** Items get the names that they had at the time, up to this many changes back. Older entries use today's names. */
-const NEAR = 3000
+const MAX_REPLAY_DISTANCE = 3000
 
-interface Parts {
-  history: History
-  carts: Carts
-  lists: Lists
-  pictures: Pictures
+interface HistoryRoutesDeps {
+  historyService: HistoryService
+  itemService: ItemService
+  listService: ListService
+  pictureService: PictureService
 }
 
 /** The history of a list: what happened, the list as it was, and buttons that undo it. */
-export function historyPage(pages: FastifyInstance, { history, carts, lists, pictures }: Parts): void {
-  const read = async (request: FastifyRequest) => {
-    const { actorId, id: named } = request.list
-    const all = await lists.all(request.db, actorId)
-    const list = findNamed(all, named)
-    if (!list) throw notFound()
-    return { list, all, name: nameOfList(request, list) }
+export function registerHistoryRoutes(
+  scope: FastifyInstance,
+  { historyService, itemService, listService, pictureService }: HistoryRoutesDeps
+): void {
+  const loadList = async (request: FastifyRequest) => {
+    const { actorId, id: listRef } = request.list
+    const allLists = await listService.findAll(request.db, actorId)
+    const list = findListById(allLists, listRef)
+    if (!list) throw notFoundError()
+    return { list, allLists, name: listDisplayName(request, list) }
   }
-  type Read = Awaited<ReturnType<typeof read>>
+  type LoadedList = Awaited<ReturnType<typeof loadList>>
 
   /**
    * Returns a function that puts an entry into words. A change stores only the fields that it changed, so the others are
    * looked up first.
    */
-  const describe = async (request: FastifyRequest, { list, all }: Read, entries: readonly HistoryEntry[]) => {
-    const t = translateFor(request)
-    const lang = languageOf(request)
+  const createEntryPresenter = async (
+    request: FastifyRequest,
+    { list, allLists }: LoadedList,
+    entries: readonly HistoryEntry[]
+  ) => {
+    const t = getRequestTranslator(request)
+    const lang = getRequestLanguage(request)
     const oldestFirst = entries.toReversed()
-    const states = stateBefore(oldestFirst)
+    const itemStates = inferInitialStates(oldestFirst)
     const [latest] = entries
-    if (latest && [...states.values()].some(isPartial)) {
-      const isDeep = latest.version < list.version
-      const near = isDeep && list.version - latest.version <= NEAR
-      const then = near ? await history.asItWas(request.db, request.list, latest.version) : undefined
-      const items = then?.items ?? (await carts.view(request.db, request.list))?.items ?? []
-      for (const item of items) if (states.has(item.id)) states.set(item.id, { ...item, ...states.get(item.id) })
+    if (latest && [...itemStates.values()].some(isPartial)) {
+      const hasLaterChanges = latest.version < list.version
+      const canReplay = hasLaterChanges && list.version - latest.version <= MAX_REPLAY_DISTANCE
+      const snapshot = canReplay
+        ? await historyService.findSnapshot(request.db, request.list, latest.version)
+        : undefined
+      const items = snapshot?.items ?? (await itemService.findListView(request.db, request.list))?.items ?? []
+      for (const item of items)
+        if (itemStates.has(item.id)) itemStates.set(item.id, { ...item, ...itemStates.get(item.id) })
     }
-    const known: Known = {
+    const context: HistoryTextContext = {
       t,
       lang,
-      item: id => states.get(id),
-      list(id) {
-        const found = all.find(one => one.id === id)
-        return found && nameOfList(request, found)
+      findItem: id => itemStates.get(id),
+      findListName(id) {
+        const found = allLists.find(candidate => candidate.id === id)
+        return found && listDisplayName(request, found)
       },
-      unnamed: nameOfList(request, { ...list, name: '' })
+      defaultListName: listDisplayName(request, { ...list, name: '' })
     }
     const texts = new Map<number, string>()
     for (const entry of oldestFirst) {
-      texts.set(entry.version, inWords(entry, known))
-      for (const { id, after } of entry.detail.items) states.set(id, { ...states.get(id), ...after })
+      texts.set(entry.version, describeHistoryEntry(entry, context))
+      for (const { id, after } of entry.detail.items) itemStates.set(id, { ...itemStates.get(id), ...after })
     }
     return (entry: HistoryEntry) => ({
       version: entry.version,
       kind: entry.kind,
       text: texts.get(entry.version) ?? '',
-      who: entry.accountId === GUEST ? t('history.guest') : (entry.who ?? t('history.nobody')),
+      who: entry.accountId === GUEST_ACTOR_ID ? t('history.guest') : (entry.who ?? t('history.nobody')),
       isOthers: entry.accountId !== request.list.actorId,
       when: formatDateTime(lang, new Date(entry.at)),
       at: new Date(entry.at).toISOString(),
-      canUndo: entry.canUndo && suffices(request.list.role, 'writer'),
+      canUndo: entry.canUndo && hasRole(request.list.role, 'writer'),
       undoneBy: entry.undoneBy
     })
   }
 
-  pages.get<{ Querystring: RawForm }>('/historico', { config: { readsHistory: true } }, async (request, reply) => {
-    const here = await read(request)
+  scope.get<{ Querystring: RawForm }>('/historico', { config: { readsHistory: true } }, async (request, reply) => {
+    const loaded = await loadList(request)
     const before = parseVersion(request.query.antes)
-    const { entries, older } = await history.page(request.db, request.list, before === undefined ? {} : { before })
+    const { entries, older } = await historyService.getPage(
+      request.db,
+      request.list,
+      before === undefined ? {} : { before }
+    )
     const { base } = request.list
     return respond(request, reply, {
       json: async () => ({
-        version: here.list.version,
-        changes: entries.map(await describe(request, here, entries)),
+        version: loaded.list.version,
+        changes: entries.map(await createEntryPresenter(request, loaded, entries)),
         older: older ?? null
       }),
       page: async () => {
-        const lines = linesOf(entries)
-        const asShown = await describe(request, here, lines)
-        const lang = languageOf(request)
-        const dayOf = (line?: HistoryLine) => line && formatDate(lang, new Date(line.at))
+        const groups = groupHistoryEntries(entries)
+        const presentEntry = await createEntryPresenter(request, loaded, groups)
+        const lang = getRequestLanguage(request)
+        const formatDay = (group?: HistoryGroup) => group && formatDate(lang, new Date(group.at))
         return reply.page('lists/history', {
           base,
-          name: here.name,
-          lines: lines.map((line, index) => ({
-            ...asShown(line),
-            first: line.first,
-            isNewDay: dayOf(line) !== dayOf(lines[index - 1])
+          name: loaded.name,
+          lines: groups.map((group, index) => ({
+            ...presentEntry(group),
+            first: group.firstVersion,
+            isNewDay: formatDay(group) !== formatDay(groups[index - 1])
           })),
           newer: before === undefined ? null : `${base}/historico`,
           older: older === undefined ? null : `${base}/historico?antes=${older}`,
-          operation: newKey()
+          operation: generateUniqueKey()
         })
       }
     })
   })
 
-  pages.get('/historico/:version', { config: { readsHistory: true } }, async (request, reply) => {
-    const here = await read(request)
+  scope.get('/historico/:version', { config: { readsHistory: true } }, async (request, reply) => {
+    const loaded = await loadList(request)
     const version = parseVersion((request.params as { version: string }).version)
-    const then = version === undefined ? undefined : await history.asItWas(request.db, request.list, version)
-    if (!then) throw notFound()
-    const { entries } = await history.page(request.db, request.list, { before: then.version + 1, limit: 1 })
-    const latest = await history.page(request.db, request.list, { limit: 1 })
-    const lang = languageOf(request)
+    const snapshot =
+      version === undefined ? undefined : await historyService.findSnapshot(request.db, request.list, version)
+    if (!snapshot) throw notFoundError()
+    const { entries } = await historyService.getPage(request.db, request.list, {
+      before: snapshot.version + 1,
+      limit: 1
+    })
+    const latest = await historyService.getPage(request.db, request.list, { limit: 1 })
+    const lang = getRequestLanguage(request)
     // The order of shops has no history, so the old list is shown in today's order.
-    const ordering = wantsJson(request) ? undefined : (await carts.view(request.db, request.list))?.ordering
-    const rows = then.items.map(({ id, type, thousandths, unit, shop, note, doneAt }) => ({
+    const ordering = wantsJson(request)
+      ? undefined
+      : (await itemService.findListView(request.db, request.list))?.ordering
+    const rows = snapshot.items.map(({ id, type, thousandths, unit, shop, note, doneAt }) => ({
       id,
       type,
       shop,
       note,
-      amount: amountBeside(thousandths, unit, lang),
+      amount: formatAmountLabel(thousandths, unit, lang),
       isDone: doneAt !== null
     }))
-    const photosOf = new Map(then.items.map(item => [item.id, pictures.hashesOf(item)]))
-    const photos = [...new Set([...photosOf.values()].flat())]
-    const hadPhotos = photos.length > 0
-    const kept =
-      hadPhotos && !wantsJson(request)
-        ? await pictures.stored(request.db, request.list.ownerId, photos)
+    const hashesByItem = new Map(snapshot.items.map(item => [item.id, pictureService.getHashes(item)]))
+    const allHashes = [...new Set([...hashesByItem.values()].flat())]
+    const hadPictures = allHashes.length > 0
+    const storedHashes =
+      hadPictures && !wantsJson(request)
+        ? await pictureService.findStoredHashes(request.db, request.list.ownerId, allHashes)
         : new Set<string>()
-    const { problem } = pictures.files
-    const withPhotos = (row: (typeof rows)[number]) => {
-      const all = photosOf.get(row.id) ?? []
-      const stored = all.filter(hash => kept.has(hash))
-      return { ...row, photos: problem === undefined ? stored : [], lost: all.length - stored.length }
+    const { problem } = pictureService.files
+    const withPictures = (row: (typeof rows)[number]) => {
+      const hashes = hashesByItem.get(row.id) ?? []
+      const stored = hashes.filter(hash => storedHashes.has(hash))
+      return { ...row, photos: problem === undefined ? stored : [], lost: hashes.length - stored.length }
     }
     return respond(request, reply, {
-      json: () => ({ version: then.version, items: rows.map(row => ({ ...row, amount: row.amount || '1' })) }),
+      json: () => ({ version: snapshot.version, items: rows.map(row => ({ ...row, amount: row.amount || '1' })) }),
       page: () =>
         reply.page('lists/snapshot', {
-          problem: hadPhotos && problem !== undefined ? problemText(problem) : null,
+          problem: hadPictures && problem !== undefined ? getStorageProblemKey(problem) : null,
           base: request.list.base,
-          name: here.name,
-          version: then.version,
+          name: loaded.name,
+          version: snapshot.version,
           at: entries[0]?.at ?? null,
-          groups: groupByShop(rows.filter(({ isDone }) => !isDone).map(withPhotos), ordering ?? unordered),
-          done: rows.filter(({ isDone }) => isDone).map(withPhotos),
+          groups: groupByShop(rows.filter(({ isDone }) => !isDone).map(withPictures), ordering ?? EMPTY_ORDERING),
+          done: rows.filter(({ isDone }) => isDone).map(withPictures),
           // A restore advances the list's version without a change.
-          isLatest: [here.list.version, latest.entries[0]?.version].includes(then.version),
-          mayWrite: suffices(request.list.role, 'writer'),
-          operation: newKey()
+          isLatest: [loaded.list.version, latest.entries[0]?.version].includes(snapshot.version),
+          mayWrite: hasRole(request.list.role, 'writer'),
+          operation: generateUniqueKey()
         })
     })
   })
@@ -176,24 +196,24 @@ export function historyPage(pages: FastifyInstance, { history, carts, lists, pic
   ] as const) {
     const options = {
       compress: false,
-      config: { form: listButtons, page: `${pages.prefix}/`, readsHistory: true }
+      config: { form: listActionForm, page: `${scope.prefix}/`, readsHistory: true }
     } as const
-    pages.post(`/historico/:version/${path}`, options, async (request, reply) => {
+    scope.post(`/historico/:version/${path}`, options, async (request, reply) => {
       const { db, list } = request
-      await read(request)
+      await loadList(request)
       const version = parseVersion((request.params as { version: string }).version)
-      if (version === undefined) throw notFound()
-      const fields = fieldsOf(request)
-      const operation = pageKey(fields, kind, version)
+      if (version === undefined) throw notFoundError()
+      const fields = getFormBody(request)
+      const operation = formIdempotencyKey(fields, kind, version)
       const first = kind === 'undo' ? parseVersion(fields.from) : undefined
       const result =
         first === undefined || first === version
-          ? await history[kind](db, list, version, operation)
-          : await history.undoTicks(db, list, { first, last: version }, operation)
-      const goTo = `${list.base}/historico`
-      if (!('listId' in result)) return refuseButton(request, reply, result.status, { goTo })
+          ? await historyService[kind](db, list, version, operation)
+          : await historyService.undoTicks(db, list, { first, last: version }, operation)
+      const redirectTo = `${list.base}/historico`
+      if (!('listId' in result)) return rejectAction(request, reply, result.status, { redirectTo })
       return respond(request, reply, {
-        goTo,
+        redirectTo,
         flash: {
           kind: 'success',
           ...(result.who === undefined ? { key } : { key: 'undo.doneOf', params: { who: result.who } })
@@ -204,16 +224,17 @@ export function historyPage(pages: FastifyInstance, { history, carts, lists, pic
   }
 }
 
-type State = Partial<ItemContent>
+type ItemState = Partial<ItemContent>
 
-const isPartial = ({ type, thousandths, unit }: State): boolean =>
+const isPartial = ({ type, thousandths, unit }: ItemState): boolean =>
   type === undefined || thousandths === undefined || unit === undefined
 
 /** The items as they were before these changes, as far as the changes tell. */
-function stateBefore(oldestFirst: readonly HistoryEntry[]): Map<number, State> {
-  const states = new Map<number, State>()
+function inferInitialStates(oldestFirst: readonly HistoryEntry[]): Map<number, ItemState> {
+  const itemStates = new Map<number, ItemState>()
   for (const { detail } of oldestFirst) {
-    for (const { id, before, after } of detail.items) states.set(id, { ...(before ?? after), ...states.get(id) })
+    for (const { id, before, after } of detail.items)
+      itemStates.set(id, { ...(before ?? after), ...itemStates.get(id) })
   }
-  return states
+  return itemStates
 }

@@ -1,7 +1,7 @@
-import type { Texts } from '../../i18n/catalogue.ts'
-import type { history as pt } from './texts.pt.ts'
+import type { Translations } from '../../i18n/catalogue.ts'
+import type { historyTexts as pt } from './texts.pt.ts'
 
-export const history: Texts<typeof pt> = {
+export const historyTexts: Translations<typeof pt> = {
   'history.title': 'History: {name}',
   'history.lead': 'Changes stay here for a year and are then deleted. For 30 days you can undo each of them.',
   'history.empty': 'Nothing has changed on this list yet.',

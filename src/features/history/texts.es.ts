@@ -1,7 +1,7 @@
-import type { Texts } from '../../i18n/catalogue.ts'
-import type { history as pt } from './texts.pt.ts'
+import type { Translations } from '../../i18n/catalogue.ts'
+import type { historyTexts as pt } from './texts.pt.ts'
 
-export const history: Texts<typeof pt> = {
+export const historyTexts: Translations<typeof pt> = {
   'history.title': 'Historial: {name}',
   'history.lead': 'Los cambios se quedan aquí un año y después se borran. Durante 30 días puedes deshacer cada uno.',
   'history.empty': 'Todavía no ha cambiado nada en esta lista.',

@@ -1,4 +1,4 @@
-export const history = {
+export const historyTexts = {
   'history.title': 'Histórico: {name}',
   'history.lead': 'As alterações ficam aqui um ano e depois apagam-se. Durante 30 dias pode anular cada uma.',
   'history.empty': 'Ainda não mudou nada nesta lista.',

@@ -1,7 +1,7 @@
-import type { Texts } from '../../i18n/catalogue.ts'
-import type { home as pt } from './texts.pt.ts'
+import type { Translations } from '../../i18n/catalogue.ts'
+import type { homeTexts as pt } from './texts.pt.ts'
 
-export const home: Texts<typeof pt> = {
+export const homeTexts: Translations<typeof pt> = {
   'index.text':
     'Write at home, tick off in the shop. Nothing is lost or added twice, even with a weak signal or when a server goes down.',
   'index.login': 'I have an account',

@@ -1,7 +1,7 @@
-import type { Texts } from '../../i18n/catalogue.ts'
-import type { home as pt } from './texts.pt.ts'
+import type { Translations } from '../../i18n/catalogue.ts'
+import type { homeTexts as pt } from './texts.pt.ts'
 
-export const home: Texts<typeof pt> = {
+export const homeTexts: Translations<typeof pt> = {
   'index.text':
     'Escribe en casa, tacha en la tienda. Nada se pierde ni se repite, aunque haya poca cobertura o se caiga un servidor.',
   'index.login': 'Ya tengo cuenta',

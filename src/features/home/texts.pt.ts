@@ -1,4 +1,4 @@
-export const home = {
+export const homeTexts = {
   'index.text':
     'Escreva em casa, risque na loja. Nada se perde nem se repete, mesmo com pouca rede ou quando um servidor vai abaixo.',
   'index.login': 'Já tenho conta',

@@ -1,21 +1,21 @@
 import Type from 'typebox'
-import { EXAMPLE } from '../../http/api/resources/item.ts'
-import { ref } from '../../http/api/response-schemas.ts'
-import { MAX_MB } from '../../lists/import-export/types.ts'
-import { fileFormats } from '../../lists/import-export/writers/write.ts'
+import { EXAMPLE_ITEM } from '../../http/api/resources/item.ts'
+import { schemaRef } from '../../http/api/response-schemas.ts'
+import { MAX_IMPORT_MB } from '../../lists/import-export/types.ts'
+import { EXPORT_FORMATS } from '../../lists/import-export/writers/write.ts'
 import { MAX_ITEMS } from '../../lists/items/service.ts'
-import { MAX_NAME } from '../../lists/schema.ts'
+import { MAX_LIST_NAME_LENGTH } from '../../lists/schema.ts'
 
-const remark = Type.Object({
+const remarkSchema = Type.Object({
   line: Type.Union([Type.Integer(), Type.Null()], { description: 'Its number; null where it is about all of it.' }),
   text: Type.String({ description: 'What stands there, shortened.' }),
   detail: Type.String({ description: 'What is the matter with it, for people.' })
 })
-const remarks = {
-  unread: Type.Array(remark, { description: 'Lines that were left out.' }),
-  doubts: Type.Array(remark, { description: 'Lines that may mean something else.' })
+const remarkProperties = {
+  unread: Type.Array(remarkSchema, { description: 'Lines that were left out.' }),
+  doubts: Type.Array(remarkSchema, { description: 'Lines that may mean something else.' })
 }
-const { id: _, ...item } = EXAMPLE
+const { id: _, ...exampleItem } = EXAMPLE_ITEM
 
 const previewSchema = Type.Object(
   {
@@ -36,26 +36,32 @@ const previewSchema = Type.Object(
         )
       })
     ),
-    ...remarks
+    ...remarkProperties
   },
   {
     $id: 'ListsInFile',
     description: 'What a file is read as. Nothing was made.',
     examples: [
-      { lists: [{ name: 'Festa', isTemplate: false, items: [{ ...item, done: false }] }], unread: [], doubts: [] }
+      {
+        lists: [{ name: 'Festa', isTemplate: false, items: [{ ...exampleItem, done: false }] }],
+        unread: [],
+        doubts: []
+      }
     ]
   }
 )
 const importedSchema = Type.Object(
-  { lists: Type.Array(ref('List'), { description: 'In the order of the file.' }), ...remarks },
+  { lists: Type.Array(schemaRef('List'), { description: 'In the order of the file.' }), ...remarkProperties },
   { $id: 'ImportedLists', description: 'The lists that were made of a file.' }
 )
-export const transferSchemas = [previewSchema, importedSchema]
+export const importSchemas = [previewSchema, importedSchema]
 
-export const importQuery = Type.Object(
+export const importQuerySchema = Type.Object(
   {
     preview: Type.Optional(Type.String({ enum: ['true', 'false'], description: 'With `true` nothing is made.' })),
-    name: Type.Optional(Type.String({ maxLength: MAX_NAME, description: 'For lists that have no name in the file.' })),
+    name: Type.Optional(
+      Type.String({ maxLength: MAX_LIST_NAME_LENGTH, description: 'For lists that have no name in the file.' })
+    ),
     decimal: Type.Optional(
       Type.String({
         enum: ['point', 'comma'],
@@ -66,9 +72,9 @@ export const importQuery = Type.Object(
   { additionalProperties: false }
 )
 
-export const exportQuery = Type.Object(
-  { format: Type.Optional(Type.String({ enum: [...fileFormats], description: 'By default `json`.' })) },
+export const exportQuerySchema = Type.Object(
+  { format: Type.Optional(Type.String({ enum: [...EXPORT_FORMATS], description: 'By default `json`.' })) },
   { additionalProperties: false }
 )
 
-export const IMPORT_TEXT = `The body is a file of up to ${MAX_MB} MB or ${MAX_ITEMS} items: plain text, Markdown, CSV, JSON, or a spreadsheet (xlsx), of this application or another one. What it is is decided by what is in it. All of its lists are made, or none.`
+export const IMPORT_API_DESCRIPTION = `The body is a file of up to ${MAX_IMPORT_MB} MB or ${MAX_ITEMS} items: plain text, Markdown, CSV, JSON, or a spreadsheet (xlsx), of this application or another one. What it is is decided by what is in it. All of its lists are made, or none.`

@@ -1,30 +1,33 @@
 import type { FastifyInstance } from 'fastify'
 import { getAccount } from '../../http/auth/require-login.ts'
 import { respond } from '../../http/response/respond.ts'
-import { type Carts, MAX_ITEMS } from '../../lists/items/service.ts'
-import type { Lists } from '../../lists/service.ts'
-import { notFound } from '../../shared/errors.ts'
-import { isFileFormat, readAllForFile, readForFile, sendLists } from './list-files.ts'
+import { type ItemService, MAX_ITEMS } from '../../lists/items/service.ts'
+import type { ListService } from '../../lists/service.ts'
+import { notFoundError } from '../../shared/errors.ts'
+import { isExportFormat, loadAllListsForExport, loadListForExport, sendListsAsFile } from './list-files.ts'
 
 /** One list as a file. */
-export function listFile(pages: FastifyInstance, { carts }: { carts: Carts }): void {
-  pages.get<{ Params: { type: string } }>('/ficheiro.:type', async (request, reply) => {
+export function registerListExportRoute(scope: FastifyInstance, { itemService }: { itemService: ItemService }): void {
+  scope.get<{ Params: { type: string } }>('/ficheiro.:type', async (request, reply) => {
     const { type } = request.params
-    if (!isFileFormat(type)) throw notFound()
-    const list = await readForFile(request, carts, request.list)
-    return sendLists(reply, list.name, [list], type)
+    if (!isExportFormat(type)) throw notFoundError()
+    const list = await loadListForExport(request, itemService, request.list)
+    return sendListsAsFile(reply, list.name, [list], type)
   })
 }
 
 /** All lists as one file. */
-export function allListsFile(members: FastifyInstance, { carts, lists }: { carts: Carts; lists: Lists }): void {
-  members.get<{ Params: { type: string } }>('/listas/ficheiro.:type', async (request, reply) => {
+export function registerAllListsExportRoute(
+  scope: FastifyInstance,
+  { itemService, listService }: { itemService: ItemService; listService: ListService }
+): void {
+  scope.get<{ Params: { type: string } }>('/listas/ficheiro.:type', async (request, reply) => {
     const { type } = request.params
-    if (!isFileFormat(type)) throw notFound()
-    const all = await readAllForFile(request, { carts, lists }, getAccount(request).id)
-    if (all) return sendLists(reply, 'carrinho', all, type)
+    if (!isExportFormat(type)) throw notFoundError()
+    const all = await loadAllListsForExport(request, { itemService, listService }, getAccount(request).id)
+    if (all) return sendListsAsFile(reply, 'carrinho', all, type)
     return respond(request, reply, {
-      goTo: '/listas/',
+      redirectTo: '/listas/',
       flash: { kind: 'error', key: 'export.tooMany', params: { max: MAX_ITEMS } }
     })
   })

@@ -1,137 +1,171 @@
 import type { FastifyError, FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import Type from 'typebox'
 import { getAccount } from '../../http/auth/require-login.ts'
-import { fieldsOf } from '../../http/request/body-parser.ts'
-import { languageOf, translateFor } from '../../http/request/language.ts'
-import { isFile, NOT_KEPT, type UploadRoom, uploads } from '../../http/request/uploads.ts'
-import { pageKey, refuseForm } from '../../http/response/form-actions.ts'
-import { nothingWrong, respond, type Wrong } from '../../http/response/respond.ts'
+import { getFormBody } from '../../http/request/body-parser.ts'
+import { getRequestLanguage, getRequestTranslator } from '../../http/request/language.ts'
+import {
+  isNonEmptyUpload,
+  registerMultipartUploads,
+  UPLOAD_LOST_PARAM,
+  type UploadLimiter
+} from '../../http/request/uploads.ts'
+import { formIdempotencyKey, rejectForm } from '../../http/response/form-actions.ts'
+import { type FormErrors, NO_ERRORS, respond } from '../../http/response/respond.ts'
 import { parseVersion } from '../../lists/ids.ts'
 import { decodeFile } from '../../lists/import-export/parsers/decode.ts'
-import { queueRead } from '../../lists/import-export/parsers/queue.ts'
-import type { Importing } from '../../lists/import-export/service.ts'
-import { type Decimal, type FileList, MAX_FILE, MAX_MB, type ReadFile } from '../../lists/import-export/types.ts'
-import { amountBeside } from '../../lists/items/quantity.ts'
+import { parseListsQueued } from '../../lists/import-export/parsers/queue.ts'
+import type { ImportService } from '../../lists/import-export/service.ts'
+import {
+  type DecimalSeparator,
+  type ListData,
+  MAX_IMPORT_MB,
+  MAX_IMPORT_SIZE,
+  type ParsedFile
+} from '../../lists/import-export/types.ts'
+import { formatAmountLabel } from '../../lists/items/quantity.ts'
 import { listForm } from '../../lists/schema.ts'
-import type { Shops } from '../../lists/shops/service.ts'
-import { newKey } from '../../shared/crypto.ts'
-import { notFound } from '../../shared/errors.ts'
+import type { ShopService } from '../../lists/shops/service.ts'
+import { generateUniqueKey } from '../../shared/crypto.ts'
+import { notFoundError } from '../../shared/errors.ts'
 import type { FieldError } from '../../shared/field-error.ts'
-import { formOf, ownText, type RawForm, typed } from '../../shared/form-schema.ts'
-import { withoutUnseen } from '../../shared/text.ts'
+import { customTextField, defineForm, type RawForm, rawValue } from '../../shared/form-schema.ts'
+import { stripInvisible } from '../../shared/text.ts'
 
-const PAGE = '/listas/importar'
-const FILE = 'file'
-const importForm = formOf(Type.Object({ text: ownText({ label: 'import.text', multiline: true }) }), {
+const IMPORT_PATH = '/listas/importar'
+const FILE_FIELD = 'file'
+const importForm = defineForm(Type.Object({ text: customTextField({ label: 'import.text', multiline: true }) }), {
   hidden: ['operation', 'do', 'name', 'decimal']
 })
-const TEXT = importForm.fields.text.name
+const TEXT_FIELD = importForm.fields.text.name
 /** The preview sends the text back, which may be longer than its file: it is UTF-8, and its lines end with CRLF. */
-const MAX_TEXT_BYTES = 2 * MAX_FILE
+const MAX_TEXT_BYTES = 2 * MAX_IMPORT_SIZE
 /** The preview shows so many items of each list, and so many unread lines. It counts the rest. */
-const SHOWN = 50
+const MAX_PREVIEW_ROWS = 50
 
-interface Parts {
-  importing: Importing
-  shops: Pick<Shops, 'known'>
-  room: UploadRoom
+interface ImportRoutesDeps {
+  importService: ImportService
+  shopService: Pick<ShopService, 'findKnownNames'>
+  uploadLimiter: UploadLimiter
 }
 
 /** What the form had, and what it was read as. */
-interface Given {
+interface ImportInput {
   text: string
   /** The name for lists that have none in the file. */
   name: string
-  read?: ReadFile
+  parsed?: ParsedFile
 }
 
-const nothingGiven: Given = { text: '', name: '' }
+const EMPTY_INPUT: ImportInput = { text: '', name: '' }
 
 /** Lists that somebody has elsewhere: pasted or in a file, looked at first, and then made with one press. */
-export async function importPage(members: FastifyInstance, { importing, shops, room }: Parts): Promise<void> {
-  const show = (reply: FastifyReply, { text, name, read }: Given, wrong: Wrong, isLost = false) => {
-    const lang = languageOf(reply.request)
-    const countOf = (lists: readonly FileList[]) => lists.reduce((sum, { items }) => sum + items.length, 0)
+export async function registerImportRoutes(
+  scope: FastifyInstance,
+  { importService, shopService, uploadLimiter }: ImportRoutesDeps
+): Promise<void> {
+  const renderPage = (
+    reply: FastifyReply,
+    { text, name, parsed }: ImportInput,
+    formErrors: FormErrors,
+    isLost = false
+  ) => {
+    const lang = getRequestLanguage(reply.request)
+    const countItems = (lists: readonly ListData[]) => lists.reduce((sum, { items }) => sum + items.length, 0)
     return reply.page('lists/import', {
-      ...{ text, isLost, file: FILE, textField: TEXT, mostMegabytes: MAX_MB, operation: newKey() },
+      ...{
+        text,
+        isLost,
+        file: FILE_FIELD,
+        textField: TEXT_FIELD,
+        maxMegabytes: MAX_IMPORT_MB,
+        operation: generateUniqueKey()
+      },
       ...{ fields: listForm.fields, form: { name } },
-      read: read && {
-        ...read,
-        shown: SHOWN,
-        count: countOf(read.lists),
-        isNameless: read.lists.some(list => list.name === ''),
-        lists: read.lists.map(list => ({
+      read: parsed && {
+        ...parsed,
+        shown: MAX_PREVIEW_ROWS,
+        count: countItems(parsed.lists),
+        isNameless: parsed.lists.some(list => list.name === ''),
+        lists: parsed.lists.map(list => ({
           ...list,
           items: list.items
-            .slice(0, SHOWN)
-            .map(item => ({ ...item, amount: amountBeside(item.thousandths, item.unit, lang) })),
-          more: Math.max(0, list.items.length - SHOWN)
+            .slice(0, MAX_PREVIEW_ROWS)
+            .map(item => ({ ...item, amount: formatAmountLabel(item.thousandths, item.unit, lang) })),
+          more: Math.max(0, list.items.length - MAX_PREVIEW_ROWS)
         }))
       },
-      ...wrong
+      ...formErrors
     })
   }
 
   // What was pasted before a login is in the query, if it was short enough for an address.
-  members.get<{ Querystring: RawForm }>(PAGE, ({ query }, reply) => {
-    const text = typed(query, TEXT)
-    const isLost = query[NOT_KEPT] !== undefined && text === ''
-    return show(reply, { ...nothingGiven, text }, nothingWrong, isLost)
+  scope.get<{ Querystring: RawForm }>(IMPORT_PATH, ({ query }, reply) => {
+    const text = rawValue(query, TEXT_FIELD)
+    const isLost = query[UPLOAD_LOST_PARAM] !== undefined && text === ''
+    return renderPage(reply, { ...EMPTY_INPUT, text }, NO_ERRORS, isLost)
   })
 
-  await members.register(async senders => {
-    uploads(senders, room, { textBytes: MAX_TEXT_BYTES })
+  await scope.register(async uploadScope => {
+    registerMultipartUploads(uploadScope, uploadLimiter, { maxTextBytes: MAX_TEXT_BYTES })
     const options = {
-      config: { form: importForm, page: `${PAGE}?${NOT_KEPT}=1`, holdsFile: true },
-      errorHandler: refuseUnread
+      config: { form: importForm, page: `${IMPORT_PATH}?${UPLOAD_LOST_PARAM}=1`, hasFileUpload: true },
+      errorHandler: handleUploadError
     }
 
-    senders.post(PAGE, options, async (request, reply) => {
-      const fields = fieldsOf(request)
-      const given: Given = { text: typed(fields, TEXT).replaceAll('\r\n', '\n'), name: typed(fields, 'name') }
-      const refuse = (field: string, why: FieldError) =>
+    uploadScope.post(IMPORT_PATH, options, async (request, reply) => {
+      const fields = getFormBody(request)
+      const input: ImportInput = {
+        text: rawValue(fields, TEXT_FIELD).replaceAll('\r\n', '\n'),
+        name: rawValue(fields, 'name')
+      }
+      const rejectField = (field: string, fieldError: FieldError) =>
         respond(request, reply, {
-          ...{ status: 400, error: 'invalid', errors: { [field]: why } },
-          page: wrong => show(reply, given, wrong)
+          ...{ status: 400, error: 'invalid', errors: { [field]: fieldError } },
+          page: formErrors => renderPage(reply, input, formErrors)
         })
-      const sent = fields[FILE]
-      const hasFile = isFile(sent)
+      const upload = fields[FILE_FIELD]
+      const hasFile = isNonEmptyUpload(upload)
       if (hasFile) {
-        const decoded = await decodeFile(sent.bytes)
-        if ('why' in decoded) return refuse(FILE, decoded.why)
-        given.text = decoded.text
-        given.name = nameFrom(sent.name)
+        const decoded = await decodeFile(upload.bytes)
+        if ('why' in decoded) return rejectField(FILE_FIELD, decoded.why)
+        input.text = decoded.text
+        input.name = fileNameToListName(upload.name)
       }
-      given.name ||= translateFor(request)('lists.new')
-      if (given.text.trim() === '') return refuse(TEXT, { key: 'import.nothing' })
-      const known = await shops.known(request.db, getAccount(request).id)
-      const read = await queueRead(given.text, { ...decimalIn(fields), shops: known })
-      request.db.renew()
-      if (read === 'busy') {
+      input.name ||= getRequestTranslator(request)('lists.new')
+      if (input.text.trim() === '') return rejectField(TEXT_FIELD, { key: 'import.nothing' })
+      const knownShops = await shopService.findKnownNames(request.db, getAccount(request).id)
+      const parsed = await parseListsQueued(input.text, { ...getDecimalOption(fields), shops: knownShops })
+      request.db.resetDeadline()
+      if (parsed === 'busy') {
         return respond(request, reply, {
-          ...{ status: 503, error: 'busy', errors: { [TEXT]: { key: 'import.busy' } } },
-          page: wrong => show(reply, given, wrong)
+          ...{ status: 503, error: 'busy', errors: { [TEXT_FIELD]: { key: 'import.busy' } } },
+          page: formErrors => renderPage(reply, input, formErrors)
         })
       }
-      if ('why' in read) return refuse(hasFile ? FILE : TEXT, read.why)
-      given.read = read
-      if (typed(fields, 'do') !== 'import') {
-        return respond(request, reply, { json: () => read, page: () => show(reply, given, nothingWrong) })
+      if ('why' in parsed) return rejectField(hasFile ? FILE_FIELD : TEXT_FIELD, parsed.why)
+      input.parsed = parsed
+      if (rawValue(fields, 'do') !== 'import') {
+        return respond(request, reply, { json: () => parsed, page: () => renderPage(reply, input, NO_ERRORS) })
       }
-      if (read.lists.length === 0) return refuse(TEXT, { key: 'import.nothing' })
-      const named = listForm.check({ name: given.name })
-      if (!named.ok) return refuse('name', named.errors.name as FieldError)
-      const lists = read.lists.map(list => ({ ...list, name: list.name || named.value.name }))
-      const result = await importing.make(request.db, getAccount(request).id, lists, pageKey(fields, 'import'))
+      if (parsed.lists.length === 0) return rejectField(TEXT_FIELD, { key: 'import.nothing' })
+      const checkedName = listForm.check({ name: input.name })
+      if (!checkedName.ok) return rejectField('name', checkedName.errors.name as FieldError)
+      const lists = parsed.lists.map(list => ({ ...list, name: list.name || checkedName.value.name }))
+      const result = await importService.importLists(
+        request.db,
+        getAccount(request).id,
+        lists,
+        formIdempotencyKey(fields, 'import')
+      )
       if (!('lists' in result)) {
-        return refuseForm(request, reply, result.status, { page: wrong => show(reply, given, wrong) })
+        return rejectForm(request, reply, result.status, { page: formErrors => renderPage(reply, input, formErrors) })
       }
       const { status, listId, version } = result
       return respond(request, reply, {
-        goTo: lists.length === 1 ? `/listas/${listId}/` : '/listas/',
+        redirectTo: lists.length === 1 ? `/listas/${listId}/` : '/listas/',
         flash: {
           ...{ kind: 'success', key: 'flash.imported', params: { count: lists.length, name: lists[0]?.name ?? '' } },
-          undo: { path: `${PAGE}/${listId}/anular`, version }
+          undo: { path: `${IMPORT_PATH}/${listId}/anular`, version }
         },
         json: { status, lists: result.lists }
       })
@@ -139,33 +173,36 @@ export async function importPage(members: FastifyInstance, { importing, shops, r
   })
 
   /** A form that is too large is not read, nor is its CSRF token. None is needed, as this only shows the error. */
-  async function refuseUnread(error: FastifyError, request: FastifyRequest, reply: FastifyReply) {
+  async function handleUploadError(error: FastifyError, request: FastifyRequest, reply: FastifyReply) {
     if (error.code !== 'too_large' && error.code !== 'busy') throw error
     if (request.outage) throw request.outage
-    const why: FieldError =
-      error.code === 'busy' ? { key: 'import.busy' } : { key: 'file.tooLarge', params: { max: MAX_MB } }
+    const fieldError: FieldError =
+      error.code === 'busy' ? { key: 'import.busy' } : { key: 'file.tooLarge', params: { max: MAX_IMPORT_MB } }
     return respond(request, reply, {
-      ...{ status: error.statusCode ?? 400, error: error.code, errors: { [FILE]: why } },
-      page: wrong => show(reply, nothingGiven, wrong)
+      ...{ status: error.statusCode ?? 400, error: error.code, errors: { [FILE_FIELD]: fieldError } },
+      page: formErrors => renderPage(reply, EMPTY_INPUT, formErrors)
     })
   }
 }
 
 /** Undoes an import: deletes all lists that it made. */
-export function importUndo(pages: FastifyInstance, { importing }: { importing: Importing }): void {
-  pages.post(
-    `${PAGE}/:list/anular`,
-    { config: { form: { fields: {}, hidden: ['operation', 'version'] }, page: '/listas/', needs: 'owner' } },
+export function registerImportUndoRoute(
+  scope: FastifyInstance,
+  { importService }: { importService: ImportService }
+): void {
+  scope.post(
+    `${IMPORT_PATH}/:list/anular`,
+    { config: { form: { fields: {}, hidden: ['operation', 'version'] }, page: '/listas/', requiredRole: 'owner' } },
     async (request, reply) => {
-      const fields = fieldsOf(request)
+      const fields = getFormBody(request)
       const version = parseVersion(fields.version)
       const { actorId, id } = request.list
-      if (version === undefined || typeof id !== 'number') throw notFound()
-      const key = pageKey(fields, 'take back', id) ?? newKey()
-      const lists = await importing.takeBack(request.db, actorId, { listId: id, version }, key)
-      if (!lists) throw notFound()
+      if (version === undefined || typeof id !== 'number') throw notFoundError()
+      const key = formIdempotencyKey(fields, 'take back', id) ?? generateUniqueKey()
+      const lists = await importService.undoImport(request.db, actorId, { listId: id, version }, key)
+      if (!lists) throw notFoundError()
       return respond(request, reply, {
-        goTo: '/listas/',
+        redirectTo: '/listas/',
         flash: { kind: 'success', key: 'flash.importUndone', params: { count: lists.length } },
         json: { status: 'done', lists }
       })
@@ -174,16 +211,16 @@ export function importUndo(pages: FastifyInstance, { importing }: { importing: I
 }
 
 /** Makes a list's name of a file's name. */
-const nameFrom = (file = ''): string =>
-  withoutUnseen(file)
+const fileNameToListName = (file = ''): string =>
+  stripInvisible(file)
     .replace(/^.*[\\/]/, '')
     .replace(/\.\w{1,8}$/, '')
     .replaceAll('_', ' ')
     .trim()
 
 /** The decimal sign that the preview used, or the other one if its button was pressed. */
-function decimalIn(fields: RawForm): { decimal?: Decimal } {
+function getDecimalOption(fields: RawForm): { decimal?: DecimalSeparator } {
   const { decimal } = fields
   if (decimal !== 'point' && decimal !== 'comma') return {}
-  return { decimal: typed(fields, 'do') !== 'other' ? decimal : decimal === 'comma' ? 'point' : 'comma' }
+  return { decimal: rawValue(fields, 'do') !== 'other' ? decimal : decimal === 'comma' ? 'point' : 'comma' }
 }

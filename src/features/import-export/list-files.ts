@@ -1,30 +1,34 @@
 import type { FastifyReply, FastifyRequest } from 'fastify'
-import { nameOfList } from '../../http/auth/list-access.ts'
-import { languageOf } from '../../http/request/language.ts'
+import { listDisplayName } from '../../http/auth/list-access.ts'
+import { getRequestLanguage } from '../../http/request/language.ts'
 import type { ListAccess } from '../../lists/access.ts'
-import type { FileList } from '../../lists/import-export/types.ts'
-import { type FileFormat, writeLists } from '../../lists/import-export/writers/write.ts'
-import { type Carts, MAX_ITEMS } from '../../lists/items/service.ts'
-import type { Lists } from '../../lists/service.ts'
-import { memberStore } from '../../lists/sharing/queries.ts'
-import { notFound } from '../../shared/errors.ts'
+import type { ListData } from '../../lists/import-export/types.ts'
+import { type ExportFormat, serializeLists } from '../../lists/import-export/writers/write.ts'
+import { type ItemService, MAX_ITEMS } from '../../lists/items/service.ts'
+import type { ListService } from '../../lists/service.ts'
+import { memberQueries } from '../../lists/sharing/queries.ts'
+import { notFoundError } from '../../shared/errors.ts'
 
 /** What lists can be written as; `csv` is what a spreadsheet opens. */
-export const fileTypes: Record<FileFormat, string> = {
+export const EXPORT_CONTENT_TYPES: Record<ExportFormat, string> = {
   csv: 'text/csv; charset=utf-8',
   json: 'application/json; charset=utf-8',
   md: 'text/markdown; charset=utf-8'
 }
 
-export const isFileFormat = (raw: unknown): raw is FileFormat =>
-  typeof raw === 'string' && Object.hasOwn(fileTypes, raw)
+export const isExportFormat = (raw: unknown): raw is ExportFormat =>
+  typeof raw === 'string' && Object.hasOwn(EXPORT_CONTENT_TYPES, raw)
 
 /** Everything that is on a list, as files have it. @throws AppError not_found */
-export async function readForFile(request: FastifyRequest, carts: Carts, list: ListAccess): Promise<FileList> {
-  const view = await carts.view(request.db, list)
-  if (!view) throw notFound()
+export async function loadListForExport(
+  request: FastifyRequest,
+  itemService: ItemService,
+  list: ListAccess
+): Promise<ListData> {
+  const view = await itemService.findListView(request.db, list)
+  if (!view) throw notFoundError()
   return {
-    name: nameOfList(request, view.list),
+    name: listDisplayName(request, view.list),
     isTemplate: view.list.isTemplate,
     items: view.items.map(({ type, thousandths, unit, shop, note, doneAt }) => ({
       ...{ type, thousandths, unit, shop, note },
@@ -34,33 +38,39 @@ export async function readForFile(request: FastifyRequest, carts: Carts, list: L
 }
 
 /** Reads all lists that an account may use, archived ones too. Undefined if they have more items than an import takes. */
-export async function readAllForFile(
+export async function loadAllListsForExport(
   request: FastifyRequest,
-  { carts, lists }: { carts: Carts; lists: Lists },
+  { itemService, listService }: { itemService: ItemService; listService: ListService },
   accountId: number
-): Promise<FileList[] | undefined> {
+): Promise<ListData[] | undefined> {
   const { db } = request
-  const all = await lists.all(db, accountId)
+  const all = await listService.findAll(db, accountId)
   if (all.reduce((sum, { open, done }) => sum + open + done, 0) > MAX_ITEMS) return undefined
-  const read: FileList[] = []
+  const exported: ListData[] = []
   for (const { id } of all) {
-    read.push(await readForFile(request, carts, await memberStore.accessTo(db, accountId, id)))
+    exported.push(await loadListForExport(request, itemService, await memberQueries.resolveAccess(db, accountId, id)))
   }
-  return read
+  return exported
 }
 
 /** Sends lists as a download with this file name. */
-export function sendLists(
+export function sendListsAsFile(
   reply: FastifyReply,
   name: string,
-  lists: readonly FileList[],
-  type: FileFormat
+  lists: readonly ListData[],
+  format: ExportFormat
 ): FastifyReply {
   // Every browser reads the second name, which is in UTF-8.
-  const named = encodeURIComponent(name).replace(/['()*]/g, sign => `%${sign.charCodeAt(0).toString(16)}`)
+  const encodedName = encodeURIComponent(name).replace(
+    /['()*]/g,
+    character => `%${character.charCodeAt(0).toString(16)}`
+  )
   return reply
     .header('cache-control', 'no-store')
-    .header('content-disposition', `attachment; filename="carrinho.${type}"; filename*=UTF-8''${named}.${type}`)
-    .type(fileTypes[type])
-    .send(writeLists(lists, type, languageOf(reply.request)))
+    .header(
+      'content-disposition',
+      `attachment; filename="carrinho.${format}"; filename*=UTF-8''${encodedName}.${format}`
+    )
+    .type(EXPORT_CONTENT_TYPES[format])
+    .send(serializeLists(lists, format, getRequestLanguage(reply.request)))
 }

@@ -1,7 +1,7 @@
-import type { Texts } from '../../i18n/catalogue.ts'
-import type { transfer as pt } from './texts.pt.ts'
+import type { Translations } from '../../i18n/catalogue.ts'
+import type { importExportTexts as pt } from './texts.pt.ts'
 
-export const transfer: Texts<typeof pt> = {
+export const importExportTexts: Translations<typeof pt> = {
   'import.title': 'Bring lists along',
   'import.lead':
     'Paste a list, or choose a file from another app or a spreadsheet. You see what it becomes before anything is made.',

@@ -1,7 +1,7 @@
-import type { Texts } from '../../i18n/catalogue.ts'
-import type { transfer as pt } from './texts.pt.ts'
+import type { Translations } from '../../i18n/catalogue.ts'
+import type { importExportTexts as pt } from './texts.pt.ts'
 
-export const transfer: Texts<typeof pt> = {
+export const importExportTexts: Translations<typeof pt> = {
   'import.title': 'Traer listas',
   'import.lead':
     'Pega una lista, o elige un archivo de otra aplicación o de una hoja de cálculo. Antes de crear nada, ves cómo queda.',

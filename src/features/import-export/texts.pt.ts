@@ -1,4 +1,4 @@
-export const transfer = {
+export const importExportTexts = {
   'import.title': 'Trazer listas',
   'import.lead':
     'Cole uma lista, ou escolha um ficheiro de outra aplicação ou de uma folha de cálculo. Antes de criar alguma coisa, vê o que vai ficar.',

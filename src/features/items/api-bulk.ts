@@ -1,49 +1,66 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { TSchema } from 'typebox'
-import { invalid, Problem } from '../../http/api/problem.ts'
-import { keyOf, noQuery, replayed, writeHeaders } from '../../http/api/request.ts'
-import { asChange, itemAsJson, listParams, newItemIn, notThere, parseItemRef } from '../../http/api/resources/item.ts'
-import { answers, OF_WRITES, ref } from '../../http/api/response-schemas.ts'
+import { invalidFieldsProblem, Problem } from '../../http/api/problem.ts'
+import { emptyQuerySchema, getIdempotencyKey, markIfReplayed, writeHeadersSchema } from '../../http/api/request.ts'
+import {
+  itemNotFoundProblem,
+  listParamsSchema,
+  parseItemRef,
+  parseNewItem,
+  toChangeJson,
+  toItemJson
+} from '../../http/api/resources/item.ts'
+import { responseSchemas, schemaRef, WRITE_ERROR_STATUSES } from '../../http/api/response-schemas.ts'
 import { parseListId } from '../../http/auth/list-access.ts'
-import { type Reason, refusal } from '../../http/response/error-map.ts'
+import { problemForReason, type RejectionReason } from '../../http/response/error-map.ts'
 import type { ListId } from '../../lists/access.ts'
 import type { ItemContent } from '../../lists/changes/diff.ts'
-import type { History } from '../../lists/history/service.ts'
+import type { HistoryService } from '../../lists/history/service.ts'
 import type { ItemRef } from '../../lists/ids.ts'
-import type { Added, Carts, Done } from '../../lists/items/service.ts'
-import { digest } from '../../shared/crypto.ts'
-import type { AddedItemJson, ClearingBody, CopyBody, FillingBody, ItemsToAddBody, MoveBody } from './api-schema.ts'
+import type { AddedItem, ChangeApplied, ItemService } from '../../lists/items/service.ts'
+import { computeDigest } from '../../shared/crypto.ts'
+import type {
+  AddedItemJson,
+  AddItemsBody,
+  ClearItemsBody,
+  CopyItemsBody,
+  FillListBody,
+  MoveItemsBody
+} from './api-schema.ts'
 
 /** A text that cannot be an id is kept, so that the answer reports it as missing. */
-const refOf = (text: string): ItemRef => parseItemRef(text) ?? text
+const toItemRef = (text: string): ItemRef => parseItemRef(text) ?? text
 
-function listIn(text: string): ListId {
+function parseListIdOrThrow(text: string): ListId {
   const list = parseListId(text)
   if (list === undefined) throw new Problem('not_found')
   return list
 }
 
 /** The problem for a request that gives one id to several items. It points at each repetition. */
-function namedTwice(items: ItemsToAddBody['items']): Problem {
-  const fields = items.flatMap(({ id }, place) =>
-    id !== undefined && items.findIndex(other => other.id === id) < place
-      ? [{ field: 'id', in: 'body', pointer: `/items/${place}/id`, error: { key: 'problem.field.repeated' } } as const]
+function duplicateIdProblem(items: AddItemsBody['items']): Problem {
+  const fields = items.flatMap(({ id }, index) =>
+    id !== undefined && items.findIndex(other => other.id === id) < index
+      ? [{ field: 'id', in: 'body', pointer: `/items/${index}/id`, error: { key: 'problem.field.repeated' } } as const]
       : []
   )
   return new Problem('id_taken', { text: 'problem.id_taken.twice', fields })
 }
 
 /** The routes that change several items in one change, which one undo takes back. */
-export function manyItemsApi(api: FastifyInstance, { carts, history }: { carts: Carts; history: History }): void {
-  interface Action {
+export function registerBulkItemApiRoutes(
+  api: FastifyInstance,
+  { itemService, historyService }: { itemService: ItemService; historyService: HistoryService }
+): void {
+  interface BulkOperation {
     operationId: string
     summary: string
     body: string
-    answer: { description: string; body: TSchema }
+    success: { description: string; body: TSchema }
   }
-  const act = <Body>(
+  const registerOperation = <Body>(
     path: string,
-    { operationId, summary, body, answer }: Action,
+    { operationId, summary, body, success }: BulkOperation,
     handle: (request: FastifyRequest<{ Body: Body }>, reply: FastifyReply) => Promise<FastifyReply>
   ) =>
     api.post<{ Body: Body }>(
@@ -53,166 +70,180 @@ export function manyItemsApi(api: FastifyInstance, { carts, history }: { carts: 
           tags: ['items'],
           operationId,
           summary,
-          params: listParams,
-          querystring: noQuery,
-          headers: writeHeaders,
-          body: ref(body),
-          response: answers(answer, ...OF_WRITES, 404)
+          params: listParamsSchema,
+          querystring: emptyQuerySchema,
+          headers: writeHeadersSchema,
+          body: schemaRef(body),
+          response: responseSchemas(success, ...WRITE_ERROR_STATUSES, 404)
         }
       },
       handle
     )
 
   /** Why nothing was done. */
-  const refuse = async (
+  const toProblem = async (
     request: FastifyRequest,
-    outcome: { status: Reason; missing?: readonly ItemRef[] },
+    outcome: { status: RejectionReason; missing?: readonly ItemRef[] },
     refs: readonly ItemRef[]
   ): Promise<Problem> => {
     const { status, missing = refs } = outcome
-    if (status !== 'notThere' && status !== 'noList') return refusal(status)
-    const { rest } = await notThere(request, carts, missing)
-    if (status === 'noList') return new Problem('not_found', rest)
+    if (status !== 'notThere' && status !== 'noList') return problemForReason(status)
+    const { options } = await itemNotFoundProblem(request, itemService, missing)
+    if (status === 'noList') return new Problem('not_found', options)
     const fields = missing.map(ref => ({
       field: 'items',
       in: 'body' as const,
       pointer: `/items/${refs.indexOf(ref)}`,
       error: { key: 'problem.not_found.text' as const }
     }))
-    return new Problem('not_found', { ...rest, fields })
+    return new Problem('not_found', { ...options, fields })
   }
 
   const sendAdditions = async (
     request: FastifyRequest,
     reply: FastifyReply,
-    outcome: Done<{ items: Added[]; each: number[] }>,
+    outcome: ChangeApplied<{ items: AddedItem[]; each: number[] }>,
     merge: boolean
   ): Promise<FastifyReply> => {
-    const items = await additionsAsJson(request, history, outcome, merge)
-    return replayed(reply, outcome.status).send({ ...asChange(outcome), items })
+    const items = await toAddedItemsJson(request, historyService, outcome, merge)
+    return markIfReplayed(reply, outcome.status).send({ ...toChangeJson(outcome), items })
   }
 
-  act<ItemsToAddBody>(
+  registerOperation<AddItemsBody>(
     'add',
     {
       operationId: 'addItems',
       summary: 'Add up to 200 items, all or none',
       body: 'ItemsToAdd',
-      answer: { description: 'What they became.', body: ref('Additions') }
+      success: { description: 'What they became.', body: schemaRef('Additions') }
     },
     async (request, reply) => {
       const { items, merge = false } = request.body
-      const key = keyOf(request)
-      const added = items.map((item, place) => {
-        const id = item.id ?? digest('item of', request.list.actorId, key, place)
-        return newItemIn({ ...item, id }, `/items/${place}`)
+      const key = getIdempotencyKey(request)
+      const newItems = items.map((item, index) => {
+        const id = item.id ?? computeDigest('item of', request.list.actorId, key, index)
+        return parseNewItem({ ...item, id }, `/items/${index}`)
       })
-      const outcome = await carts.addItems(request.db, request.list, added, { key, merge })
-      if (outcome.status === 'uidTwice') throw namedTwice(items)
-      if (!('items' in outcome)) throw refusal(outcome.status)
+      const outcome = await itemService.addItems(request.db, request.list, newItems, { key, merge })
+      if (outcome.status === 'uidTwice') throw duplicateIdProblem(items)
+      if (!('items' in outcome)) throw problemForReason(outcome.status)
       return sendAdditions(request, reply, outcome, merge)
     }
   )
 
-  act<ClearingBody>(
+  registerOperation<ClearItemsBody>(
     'clear',
     {
       operationId: 'clearItems',
       summary: 'Take ticked-off items off a list, exactly as they were seen',
       body: 'Clearing',
-      answer: { description: 'What was cleared, and what was not.', body: ref('Cleared') }
+      success: { description: 'What was cleared, and what was not.', body: schemaRef('Cleared') }
     },
     async (request, reply) => {
-      const seen = request.body.items.map(({ id, version }) => ({ id: refOf(id), version }))
-      if (new Set(seen.map(({ id }) => id)).size < seen.length) {
-        throw invalid({ field: 'items', in: 'body', pointer: '/items', error: { key: 'field.invalid' } })
+      const seenItems = request.body.items.map(({ id, version }) => ({ id: toItemRef(id), version }))
+      if (new Set(seenItems.map(({ id }) => id)).size < seenItems.length) {
+        throw invalidFieldsProblem({ field: 'items', in: 'body', pointer: '/items', error: { key: 'field.invalid' } })
       }
-      const outcome = await carts.clear(request.db, request.list, seen, keyOf(request), { strict: true })
+      const outcome = await itemService.clear(request.db, request.list, seenItems, getIdempotencyKey(request), {
+        strict: true
+      })
       if (!('listId' in outcome)) {
-        throw await refuse(
+        throw await toProblem(
           request,
           outcome,
-          seen.map(({ id }) => id)
+          seenItems.map(({ id }) => id)
         )
       }
       const { removed, kept, missing } = outcome
-      if (missing.length > 0) await notThere(request, carts, missing)
-      return replayed(reply, outcome.status).send({
-        ...asChange(outcome),
+      if (missing.length > 0) await itemNotFoundProblem(request, itemService, missing)
+      return markIfReplayed(reply, outcome.status).send({
+        ...toChangeJson(outcome),
         ...{ removed: removed.map(String), kept: kept.map(String), missing: missing.map(String) }
       })
     }
   )
 
-  act<MoveBody>(
+  registerOperation<MoveItemsBody>(
     'move',
     {
       operationId: 'moveItems',
       summary: 'Take items to another list, all or none',
       body: 'Move',
-      answer: { description: 'They are on the other list.', body: ref('Moved') }
+      success: { description: 'They are on the other list.', body: schemaRef('Moved') }
     },
     async (request, reply) => {
-      const refs = request.body.items.map(refOf)
-      const to = listIn(request.body.to)
-      const outcome = await carts.move(request.db, request.list, refs, to, keyOf(request), { strict: true })
-      if (!('to' in outcome)) throw await refuse(request, outcome, refs)
+      const refs = request.body.items.map(toItemRef)
+      const to = parseListIdOrThrow(request.body.to)
+      const outcome = await itemService.move(request.db, request.list, refs, to, getIdempotencyKey(request), {
+        strict: true
+      })
+      if (!('to' in outcome)) throw await toProblem(request, outcome, refs)
       if (!outcome.to) throw new Error('a move has no other list')
-      return replayed(reply, outcome.status).send({ ...asChange(outcome), to: asChange(outcome.to) })
+      return markIfReplayed(reply, outcome.status).send({ ...toChangeJson(outcome), to: toChangeJson(outcome.to) })
     }
   )
 
-  act<CopyBody>(
+  registerOperation<CopyItemsBody>(
     'copy',
     {
       operationId: 'copyItems',
       summary: 'Put the same on another list, to buy, all or none',
       body: 'Copy',
-      answer: { description: 'What is on the other list now.', body: ref('Additions') }
+      success: { description: 'What is on the other list now.', body: schemaRef('Additions') }
     },
     async (request, reply) => {
-      const refs = request.body.items.map(refOf)
+      const refs = request.body.items.map(toItemRef)
       const { merge = false } = request.body
-      const to = listIn(request.body.to)
-      const asked = { merge, strict: true }
-      const outcome = await carts.copy(request.db, request.list, refs, to, keyOf(request), asked)
-      if (!('items' in outcome)) throw await refuse(request, outcome, refs)
+      const to = parseListIdOrThrow(request.body.to)
+      const copyOptions = { merge, strict: true }
+      const outcome = await itemService.copy(
+        request.db,
+        request.list,
+        refs,
+        to,
+        getIdempotencyKey(request),
+        copyOptions
+      )
+      if (!('items' in outcome)) throw await toProblem(request, outcome, refs)
       return sendAdditions(request, reply, outcome, merge)
     }
   )
 
-  act<FillingBody>(
+  registerOperation<FillListBody>(
     'fill',
     {
       operationId: 'fillList',
       summary: 'Put all that is on a list, such as a template, on this one, to buy',
       body: 'Filling',
-      answer: { description: 'What is on the list now.', body: ref('Additions') }
+      success: { description: 'What is on the list now.', body: schemaRef('Additions') }
     },
     async (request, reply) => {
       const { merge = true } = request.body
-      const from = listIn(request.body.from)
-      const outcome = await carts.fill(request.db, request.list, from, keyOf(request), { merge, strict: true })
-      if (!('items' in outcome)) throw refusal(outcome.status)
+      const from = parseListIdOrThrow(request.body.from)
+      const outcome = await itemService.fill(request.db, request.list, from, getIdempotencyKey(request), {
+        merge,
+        strict: true
+      })
+      if (!('items' in outcome)) throw problemForReason(outcome.status)
       return sendAdditions(request, reply, outcome, merge)
     }
   )
 }
 
 /** The added items in the order of the request, as the change left them. */
-export async function additionsAsJson(
+export async function toAddedItemsJson(
   request: FastifyRequest,
-  history: History,
-  { items, each, listId, version }: Done<{ items: Added[]; each: number[] }>,
+  history: HistoryService,
+  { items, each, listId, version }: ChangeApplied<{ items: AddedItem[]; each: number[] }>,
   merge: boolean
 ): Promise<AddedItemJson[]> {
-  const grown = items.filter(({ merged }) => merged).map(({ id }) => id)
-  const where = { accountId: request.list.ownerId, listId, version }
-  const then = await history.itemsAfter(request.db, where, grown)
-  const shown = items.map(({ id, after, merged }) => {
-    const item = merged ? then.get(id) : { ...(after as ItemContent), id, version }
+  const mergedIds = items.filter(({ merged }) => merged).map(({ id }) => id)
+  const change = { accountId: request.list.ownerId, listId, version }
+  const mergedItems = await history.getItemsAtVersion(request.db, change, mergedIds)
+  const itemsJson = items.map(({ id, after, merged }) => {
+    const item = merged ? mergedItems.get(id) : { ...(after as ItemContent), id, version }
     if (!item) throw new Problem('not_found')
-    return { ...itemAsJson(item, listId), ...(merge && { merged }) }
+    return { ...toItemJson(item, listId), ...(merge && { merged }) }
   })
-  return each.map(place => shown[place] as AddedItemJson)
+  return each.map(index => itemsJson[index] as AddedItemJson)
 }

@@ -1,49 +1,49 @@
 import Type, { type Static } from 'typebox'
 import {
   adjustmentSchema,
-  EXAMPLE,
+  EXAMPLE_ITEM,
   type ItemJson,
   itemChangesSchema,
-  itemIdRules,
+  itemIdConstraints,
   itemJsonSchema,
   type NewItemBody,
   newItemSchema
 } from '../../http/api/resources/item.ts'
-import { ref } from '../../http/api/response-schemas.ts'
+import { schemaRef } from '../../http/api/response-schemas.ts'
 
-const MERGE =
+const MERGE_DESCRIPTION =
   'Whether what is on the list already, by name, unit and shop (or without one), becomes more instead, and to buy again if it was ticked off.'
 
 /** The most items that one request may name. */
-const MAX_NAMED = 500
+const MAX_IDS_PER_REQUEST = 500
 /** The most that one request may add. */
-const MAX_ADDED = 200
+const MAX_NEW_ITEMS_PER_REQUEST = 200
 
-const named = { minLength: 1, maxLength: itemIdRules.maxLength, pattern: '^[A-Za-z0-9_-]+$' }
-const itemId = Type.String({ ...named, description: 'The id of an item.' })
-const listId = (description: string) => Type.String({ ...named, description, examples: ['7'] })
+const idConstraints = { minLength: 1, maxLength: itemIdConstraints.maxLength, pattern: '^[A-Za-z0-9_-]+$' }
+const itemId = Type.String({ ...idConstraints, description: 'The id of an item.' })
+const listId = (description: string) => Type.String({ ...idConstraints, description, examples: ['7'] })
 const itemIds = Type.Array(itemId, {
   minItems: 1,
-  maxItems: MAX_NAMED,
+  maxItems: MAX_IDS_PER_REQUEST,
   uniqueItems: true,
   description: 'Their ids. Where one of them is not on the list, nothing is done.'
 })
 const strict = { additionalProperties: false } as const
 
 const itemToAddSchema = Type.Object(
-  { ...newItemSchema.properties, merge: Type.Optional(Type.Boolean({ description: MERGE })) },
-  { $id: 'ItemToAdd', ...strict, description: 'An item to add.', examples: [{ ...EXAMPLE, merge: true }] }
+  { ...newItemSchema.properties, merge: Type.Optional(Type.Boolean({ description: MERGE_DESCRIPTION })) },
+  { $id: 'ItemToAdd', ...strict, description: 'An item to add.', examples: [{ ...EXAMPLE_ITEM, merge: true }] }
 )
 
 const itemsToAddSchema = Type.Object(
   {
-    items: Type.Array(Type.Unsafe<NewItemBody>(ref('NewItem')), {
+    items: Type.Array(Type.Unsafe<NewItemBody>(schemaRef('NewItem')), {
       minItems: 1,
-      maxItems: MAX_ADDED,
+      maxItems: MAX_NEW_ITEMS_PER_REQUEST,
       description:
         'All of them are added, or none. Each that names no id gets one that is derived from the key of the request.'
     }),
-    merge: Type.Optional(Type.Boolean({ description: MERGE }))
+    merge: Type.Optional(Type.Boolean({ description: MERGE_DESCRIPTION }))
   },
   {
     $id: 'ItemsToAdd',
@@ -63,7 +63,7 @@ const addedItemSchema = Type.Object(
   {
     $id: 'AddedItem',
     description: 'What an addition became.',
-    examples: [{ ...EXAMPLE, done: false, doneAt: null, pictures: [], version: 12, merged: false }]
+    examples: [{ ...EXAMPLE_ITEM, done: false, doneAt: null, pictures: [], version: 12, merged: false }]
   }
 )
 
@@ -71,7 +71,7 @@ const additionsSchema = Type.Object(
   {
     list: Type.String({ description: 'The id of the list that they are on now.' }),
     version: Type.Integer({ description: 'The number of the change on that list, by which it can be undone.' }),
-    items: Type.Array(Type.Unsafe<AddedItemJson>(ref('AddedItem')), {
+    items: Type.Array(Type.Unsafe<AddedItemJson>(schemaRef('AddedItem')), {
       description: 'What they became. Of items that were named, in their order: two that became one are there twice.'
     })
   },
@@ -82,7 +82,7 @@ const additionsSchema = Type.Object(
       {
         list: '7',
         version: 12,
-        items: [{ ...EXAMPLE, done: false, doneAt: null, pictures: [], version: 12, merged: false }]
+        items: [{ ...EXAMPLE_ITEM, done: false, doneAt: null, pictures: [], version: 12, merged: false }]
       }
     ]
   }
@@ -94,7 +94,7 @@ const moveSchema = Type.Object(
     $id: 'Move',
     ...strict,
     description: 'Items to take to another list.',
-    examples: [{ items: [EXAMPLE.id], to: '7' }]
+    examples: [{ items: [EXAMPLE_ITEM.id], to: '7' }]
   }
 )
 
@@ -102,56 +102,56 @@ const copySchema = Type.Object(
   {
     items: itemIds,
     to: listId('The id of the list that gets the same, or `first`.'),
-    merge: Type.Optional(Type.Boolean({ description: MERGE }))
+    merge: Type.Optional(Type.Boolean({ description: MERGE_DESCRIPTION }))
   },
   {
     $id: 'Copy',
     ...strict,
     description: 'Items to put on another list, too, to buy.',
-    examples: [{ items: [EXAMPLE.id], to: '7', merge: true }]
+    examples: [{ items: [EXAMPLE_ITEM.id], to: '7', merge: true }]
   }
 )
 
-const fillingSchema = Type.Object(
+const fillSchema = Type.Object(
   {
     from: listId('The id of the list whose items are put on this one, such as a template; or `first`.'),
-    merge: Type.Optional(Type.Boolean({ description: `${MERGE} Without it: yes.` }))
+    merge: Type.Optional(Type.Boolean({ description: `${MERGE_DESCRIPTION} Without it: yes.` }))
   },
   { $id: 'Filling', ...strict, description: 'What to fill a list with.', examples: [{ from: '9' }] }
 )
 
-const clearingSchema = Type.Object(
+const clearSchema = Type.Object(
   {
     items: Type.Array(
       Type.Object(
         { id: itemId, version: Type.Integer({ minimum: 0, description: 'Its `version`, as it was seen.' }) },
         strict
       ),
-      { minItems: 1, maxItems: MAX_NAMED, description: 'The items as they were seen, ticked off.' }
+      { minItems: 1, maxItems: MAX_IDS_PER_REQUEST, description: 'The items as they were seen, ticked off.' }
     )
   },
   {
     $id: 'Clearing',
     ...strict,
     description: 'Items to take off a list, if they still are as they were seen, and ticked off.',
-    examples: [{ items: [{ id: EXAMPLE.id, version: 12 }] }]
+    examples: [{ items: [{ id: EXAMPLE_ITEM.id, version: 12 }] }]
   }
 )
 
-const change = {
+const changeProperties = {
   list: Type.String({ description: 'The id of the list.' }),
   version: Type.Integer({
     description: 'The number of the change, by which it can be undone; the list’s version by then.'
   })
 }
-const changeSchema = Type.Object(change, {
+const changeSchema = Type.Object(changeProperties, {
   $id: 'Change',
   description: 'What a write came to.',
   examples: [{ list: '7', version: 13 }]
 })
 
 const movedSchema = Type.Object(
-  { ...change, to: Type.Unsafe<Static<typeof changeSchema>>(ref('Change')) },
+  { ...changeProperties, to: Type.Unsafe<Static<typeof changeSchema>>(schemaRef('Change')) },
   {
     $id: 'Moved',
     description: 'A move: a change of each of the two lists. Undoing one of them undoes both.',
@@ -161,7 +161,7 @@ const movedSchema = Type.Object(
 
 const clearedSchema = Type.Object(
   {
-    ...change,
+    ...changeProperties,
     removed: Type.Array(itemId, { description: 'Those that are off the list now.' }),
     kept: Type.Array(itemId, { description: 'Those that stayed, as they are no longer as they were seen.' }),
     missing: Type.Array(itemId, { description: 'Those that were not there.' })
@@ -169,14 +169,14 @@ const clearedSchema = Type.Object(
   {
     $id: 'Cleared',
     description: 'What was cleared, and what was not.',
-    examples: [{ list: '7', version: 13, removed: [EXAMPLE.id], kept: [], missing: ['17'] }]
+    examples: [{ list: '7', version: 13, removed: [EXAMPLE_ITEM.id], kept: [], missing: ['17'] }]
   }
 )
 
 const itemsSchema = Type.Object(
   {
     version: Type.Integer({ description: 'The version of the list that these items are of.' }),
-    items: Type.Array(Type.Unsafe<ItemJson>(ref('Item')), { description: 'The newest first.' }),
+    items: Type.Array(Type.Unsafe<ItemJson>(schemaRef('Item')), { description: 'The newest first.' }),
     next: Type.Union([Type.String(), Type.Null()], {
       description: 'The path of the page of older ones; null on the last page.'
     })
@@ -197,17 +197,17 @@ export const itemSchemas = [
   moveSchema,
   movedSchema,
   copySchema,
-  fillingSchema,
-  clearingSchema,
+  fillSchema,
+  clearSchema,
   clearedSchema,
   changeSchema,
   itemsSchema
 ]
 
 export type AddedItemJson = Static<typeof addedItemSchema>
-export type ItemToAddBody = Static<typeof itemToAddSchema>
-export type ItemsToAddBody = Static<typeof itemsToAddSchema>
-export type MoveBody = Static<typeof moveSchema>
-export type CopyBody = Static<typeof copySchema>
-export type FillingBody = Static<typeof fillingSchema>
-export type ClearingBody = Static<typeof clearingSchema>
+export type AddItemBody = Static<typeof itemToAddSchema>
+export type AddItemsBody = Static<typeof itemsToAddSchema>
+export type MoveItemsBody = Static<typeof moveSchema>
+export type CopyItemsBody = Static<typeof copySchema>
+export type FillListBody = Static<typeof fillSchema>
+export type ClearItemsBody = Static<typeof clearSchema>

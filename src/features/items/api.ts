@@ -1,95 +1,107 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import Type, { type Static } from 'typebox'
-import { invalid, Problem } from '../../http/api/problem.ts'
+import { invalidFieldsProblem, Problem } from '../../http/api/problem.ts'
 import {
-  etagOf,
-  ifMatchHeaders,
-  keyOf,
-  mustMatchHeaders,
-  noQuery,
-  readHeaders,
-  replayed,
-  seenBy,
-  sendVersion,
-  writeHeaders
+  emptyQuerySchema,
+  formatVersionEtag,
+  getIdempotencyKey,
+  markIfReplayed,
+  optionalIfMatchHeadersSchema,
+  parseIfMatch,
+  readHeadersSchema,
+  requiredIfMatchHeadersSchema,
+  sendWithEtag,
+  writeHeadersSchema
 } from '../../http/api/request.ts'
 import {
   type AdjustmentBody,
-  asChange,
-  contentIn,
-  editsOf,
-  ITEM,
-  ITEMS,
+  getItemRef,
+  ITEM_ROUTE,
+  ITEMS_ROUTE,
   type ItemChangesBody,
-  itemAsJson,
-  itemOf,
-  itemParams,
-  LOCATION,
-  listParams,
-  newItemIn,
-  notThere,
+  itemNotFoundProblem,
+  itemParamsSchema,
+  LOCATION_HEADER,
+  listParamsSchema,
+  parseItemFields,
+  parseNewItem,
+  toChangeJson,
+  toItemEdits,
+  toItemJson,
   toThousandths
 } from '../../http/api/resources/item.ts'
-import { answers, answersUnlessKnown, OF_WRITES, ref } from '../../http/api/response-schemas.ts'
-import { refusal } from '../../http/response/error-map.ts'
-import type { History } from '../../lists/history/service.ts'
+import {
+  conditionalResponseSchemas,
+  responseSchemas,
+  schemaRef,
+  WRITE_ERROR_STATUSES
+} from '../../http/api/response-schemas.ts'
+import { problemForReason } from '../../http/response/error-map.ts'
+import type { HistoryService } from '../../lists/history/service.ts'
 import { MAX_ID } from '../../lists/ids.ts'
 import { MAX_QUANTITY } from '../../lists/items/quantity.ts'
-import type { Carts, Done, Item, NotEdited, Refused } from '../../lists/items/service.ts'
-import { additionsAsJson } from './api-bulk.ts'
-import { type ItemToAddBody, itemSchemas } from './api-schema.ts'
+import type { ChangeApplied, ChangeRejected, EditRejection, Item, ItemService } from '../../lists/items/service.ts'
+import { toAddedItemsJson } from './api-bulk.ts'
+import { type AddItemBody, itemSchemas } from './api-schema.ts'
 
-const MOST = 1000
-const pageQuery = Type.Object(
+const MAX_PAGE_SIZE = 1000
+const pageQuerySchema = Type.Object(
   {
-    limit: Type.Optional(Type.Integer({ minimum: 1, maximum: MOST, default: 500, description: 'Items on a page.' })),
+    limit: Type.Optional(
+      Type.Integer({ minimum: 1, maximum: MAX_PAGE_SIZE, default: 500, description: 'Items on a page.' })
+    ),
     before: Type.Optional(Type.Integer({ minimum: 1, description: 'Where the page begins, as `next` has it.' }))
   },
   { additionalProperties: false }
 )
 
-export function itemsApi(api: FastifyInstance, { carts, history }: { carts: Carts; history: History }): void {
+export function registerItemApiRoutes(
+  api: FastifyInstance,
+  { itemService, historyService }: { itemService: ItemService; historyService: HistoryService }
+): void {
   for (const schema of itemSchemas) api.addSchema(schema)
-  const about = { tags: ['items'], querystring: noQuery }
-  const item = { body: ref('Item'), hasEtag: true }
+  const baseSchema = { tags: ['items'], querystring: emptyQuerySchema }
+  const itemResponse = { body: schemaRef('Item'), hasEtag: true }
 
   /** The item as a change left it: the answer to a request is the same however often and late it is sent. */
   const sendItem = async (
     request: FastifyRequest,
     reply: FastifyReply,
-    made: { id: number; item?: Item | undefined } & Done
+    result: { id: number; item?: Item | undefined } & ChangeApplied
   ): Promise<FastifyReply> => {
     const { db, list } = request
-    const change = { ...made, accountId: list.ownerId }
-    const now = (await history.itemsAfter(db, change, [made.id], [made.item])).get(made.id)
-    if (!now) throw new Problem('not_found')
-    return replayed(reply.header('etag', etagOf(now.version)), made.status).send(itemAsJson(now, request.list.id))
+    const change = { ...result, accountId: list.ownerId }
+    const item = (await historyService.getItemsAtVersion(db, change, [result.id], [result.item])).get(result.id)
+    if (!item) throw new Problem('not_found')
+    return markIfReplayed(reply.header('etag', formatVersionEtag(item.version)), result.status).send(
+      toItemJson(item, request.list.id)
+    )
   }
 
   /** Why nothing was done to an item. */
-  const refuse = async (request: FastifyRequest, reply: FastifyReply, outcome: Refused | NotEdited) => {
+  const toProblem = async (request: FastifyRequest, reply: FastifyReply, outcome: ChangeRejected | EditRejection) => {
     if (outcome.status === 'noList' || outcome.status === 'notThere') {
-      return notThere(request, carts, [itemOf(request)])
+      return itemNotFoundProblem(request, itemService, [getItemRef(request)])
     }
-    if (outcome.status !== 'stale') return refusal(outcome.status)
-    reply.header('etag', etagOf(outcome.item.version))
-    return refusal('stale', itemAsJson(outcome.item, request.list.id))
+    if (outcome.status !== 'stale') return problemForReason(outcome.status)
+    reply.header('etag', formatVersionEtag(outcome.item.version))
+    return problemForReason('stale', toItemJson(outcome.item, request.list.id))
   }
 
-  api.get<{ Querystring: Static<typeof pageQuery> }>(
-    ITEMS,
+  api.get<{ Querystring: Static<typeof pageQuerySchema> }>(
+    ITEMS_ROUTE,
     {
       schema: {
-        ...about,
+        ...baseSchema,
         operationId: 'listItems',
         summary: 'The items of a list, ticked off or not',
-        params: listParams,
-        headers: readHeaders,
-        querystring: pageQuery,
-        response: answersUnlessKnown(
+        params: listParamsSchema,
+        headers: readHeadersSchema,
+        querystring: pageQuerySchema,
+        response: conditionalResponseSchemas(
           {
             description: 'A page of items.',
-            body: ref('Items'),
+            body: schemaRef('Items'),
             headers: { Link: { type: 'string', description: 'The next page, as RFC 8288 has it.' } }
           },
           404
@@ -98,164 +110,201 @@ export function itemsApi(api: FastifyInstance, { carts, history }: { carts: Cart
     },
     async (request, reply) => {
       const { limit = 500, before = MAX_ID } = request.query
-      const found = await carts.page(request.db, request.list, { before: Math.min(before, MAX_ID), limit: limit + 1 })
-      if (!found) throw new Problem('not_found')
-      const shown = found.items.slice(0, limit)
-      const hasMore = found.items.length > limit
-      const next = hasMore ? `${request.list.base}/items?limit=${limit}&before=${shown.at(-1)?.id}` : null
+      const page = await itemService.findPage(request.db, request.list, {
+        before: Math.min(before, MAX_ID),
+        limit: limit + 1
+      })
+      if (!page) throw new Problem('not_found')
+      const pageItems = page.items.slice(0, limit)
+      const hasMore = page.items.length > limit
+      const next = hasMore ? `${request.list.base}/items?limit=${limit}&before=${pageItems.at(-1)?.id}` : null
       if (next !== null) reply.header('link', `<${next}>; rel="next"`)
-      const { version } = found.list
-      return sendVersion(request, reply, version, {
+      const { version } = page.list
+      return sendWithEtag(request, reply, version, {
         version,
-        items: shown.map(one => itemAsJson(one, request.list.id)),
+        items: pageItems.map(item => toItemJson(item, request.list.id)),
         next
       })
     }
   )
 
-  api.post<{ Body: ItemToAddBody }>(
-    ITEMS,
+  api.post<{ Body: AddItemBody }>(
+    ITEMS_ROUTE,
     {
       schema: {
-        ...about,
+        ...baseSchema,
         operationId: 'addItem',
         summary: 'Add an item, or more of one that is there',
-        params: listParams,
-        headers: writeHeaders,
-        body: ref('ItemToAdd'),
-        response: answers(
+        params: listParamsSchema,
+        headers: writeHeadersSchema,
+        body: schemaRef('ItemToAdd'),
+        response: responseSchemas(
           [
             {
               status: 200,
               description: 'With `merge`: the item that was there, and is more now.',
-              body: ref('AddedItem'),
+              body: schemaRef('AddedItem'),
               hasEtag: true,
-              headers: LOCATION
+              headers: LOCATION_HEADER
             },
             {
               status: 201,
               description: 'The item, as it was added.',
-              body: ref('AddedItem'),
+              body: schemaRef('AddedItem'),
               hasEtag: true,
-              headers: LOCATION
+              headers: LOCATION_HEADER
             }
           ],
-          ...OF_WRITES,
+          ...WRITE_ERROR_STATUSES,
           404
         )
       }
     },
     async (request, reply) => {
       const { merge = false, ...body } = request.body
-      const outcome = await carts.addItems(request.db, request.list, [newItemIn(body)], {
-        key: keyOf(request),
+      const outcome = await itemService.addItems(request.db, request.list, [parseNewItem(body)], {
+        key: getIdempotencyKey(request),
         merge
       })
-      if (!('items' in outcome)) throw refusal(outcome.status)
-      const [added] = await additionsAsJson(request, history, outcome, merge)
+      if (!('items' in outcome)) throw problemForReason(outcome.status)
+      const [added] = await toAddedItemsJson(request, historyService, outcome, merge)
       if (!added) throw new Error('an item was added and is not in its change')
-      reply.header('etag', etagOf(added.version)).header('location', `${request.list.base}/items/${added.id}`)
-      return replayed(reply, outcome.status)
+      reply
+        .header('etag', formatVersionEtag(added.version))
+        .header('location', `${request.list.base}/items/${added.id}`)
+      return markIfReplayed(reply, outcome.status)
         .status(added.merged ? 200 : 201)
         .send(added)
     }
   )
 
   api.get(
-    ITEM,
+    ITEM_ROUTE,
     {
       schema: {
-        ...about,
+        ...baseSchema,
         operationId: 'getItem',
         summary: 'One item',
-        params: itemParams,
-        headers: readHeaders,
-        response: answersUnlessKnown({ ...item, description: 'The item.' }, 404)
+        params: itemParamsSchema,
+        headers: readHeadersSchema,
+        response: conditionalResponseSchemas({ ...itemResponse, description: 'The item.' }, 404)
       }
     },
     async (request, reply) => {
-      const found = await carts.find(request.db, request.list, itemOf(request))
-      if (!found) throw await notThere(request, carts, [itemOf(request)])
-      return sendVersion(request, reply, found.version, itemAsJson(found, request.list.id))
+      const item = await itemService.find(request.db, request.list, getItemRef(request))
+      if (!item) throw await itemNotFoundProblem(request, itemService, [getItemRef(request)])
+      return sendWithEtag(request, reply, item.version, toItemJson(item, request.list.id))
     }
   )
 
   api.patch<{ Body: ItemChangesBody }>(
-    ITEM,
+    ITEM_ROUTE,
     {
       schema: {
-        ...about,
+        ...baseSchema,
         operationId: 'editItem',
         summary: 'Tick off an item, or set its fields',
-        params: itemParams,
-        headers: mustMatchHeaders,
-        body: ref('ItemChanges'),
-        response: answers({ ...item, description: 'The item, as it is now.' }, ...OF_WRITES, 404, 412, 428)
+        params: itemParamsSchema,
+        headers: requiredIfMatchHeadersSchema,
+        body: schemaRef('ItemChanges'),
+        response: responseSchemas(
+          { ...itemResponse, description: 'The item, as it is now.' },
+          ...WRITE_ERROR_STATUSES,
+          404,
+          412,
+          428
+        )
       }
     },
     async (request, reply) => {
       const { done, ...rest } = request.body
-      const edits = editsOf(contentIn(rest), done)
-      const outcome = await carts.edit(
+      const edits = toItemEdits(parseItemFields(rest), done)
+      const outcome = await itemService.edit(
         request.db,
         request.list,
-        itemOf(request),
+        getItemRef(request),
         edits,
-        keyOf(request),
-        seenBy(request)
+        getIdempotencyKey(request),
+        parseIfMatch(request)
       )
       if (outcome.status === 'conflict') throw new Error('nobody said what was seen')
-      if (!('listId' in outcome)) throw await refuse(request, reply, outcome)
+      if (!('listId' in outcome)) throw await toProblem(request, reply, outcome)
       return sendItem(request, reply, outcome)
     }
   )
 
   api.post<{ Body: AdjustmentBody }>(
-    `${ITEM}/adjust`,
+    `${ITEM_ROUTE}/adjust`,
     {
       schema: {
-        ...about,
+        ...baseSchema,
         operationId: 'adjustItem',
         summary: 'More or less of an item',
-        params: itemParams,
-        headers: writeHeaders,
-        body: ref('Adjustment'),
-        response: answers({ ...item, description: 'The item, as it is now.' }, ...OF_WRITES, 404)
+        params: itemParamsSchema,
+        headers: writeHeadersSchema,
+        body: schemaRef('Adjustment'),
+        response: responseSchemas(
+          { ...itemResponse, description: 'The item, as it is now.' },
+          ...WRITE_ERROR_STATUSES,
+          404
+        )
       }
     },
     async (request, reply) => {
       const delta = toThousandths(request.body.by)
-      if (!delta) throw invalid({ field: 'by', in: 'body', error: { key: 'field.invalid' } })
-      const outcome = await carts.adjust(request.db, request.list, itemOf(request), delta, keyOf(request), {
-        verb: 'adjust one'
-      })
+      if (!delta) throw invalidFieldsProblem({ field: 'by', in: 'body', error: { key: 'field.invalid' } })
+      const outcome = await itemService.adjust(
+        request.db,
+        request.list,
+        getItemRef(request),
+        delta,
+        getIdempotencyKey(request),
+        {
+          verb: 'adjust one'
+        }
+      )
       if (outcome.status === 'outOfBounds') {
-        throw invalid({ field: 'by', in: 'body', error: { key: 'field.amount', params: { max: MAX_QUANTITY } } })
+        throw invalidFieldsProblem({
+          field: 'by',
+          in: 'body',
+          error: { key: 'field.amount', params: { max: MAX_QUANTITY } }
+        })
       }
-      if (!('listId' in outcome)) throw await refuse(request, reply, outcome)
+      if (!('listId' in outcome)) throw await toProblem(request, reply, outcome)
       return sendItem(request, reply, outcome)
     }
   )
 
   api.delete(
-    ITEM,
+    ITEM_ROUTE,
     {
       schema: {
-        ...about,
+        ...baseSchema,
         operationId: 'removeItem',
         summary: 'Take an item off its list',
-        params: itemParams,
-        headers: ifMatchHeaders,
-        response: answers({ description: 'It is off the list.', body: ref('Change') }, ...OF_WRITES, 404, 412)
+        params: itemParamsSchema,
+        headers: optionalIfMatchHeadersSchema,
+        response: responseSchemas(
+          { description: 'It is off the list.', body: schemaRef('Change') },
+          ...WRITE_ERROR_STATUSES,
+          404,
+          412
+        )
       }
     },
     async (request, reply) => {
-      const outcome = await carts.removeItems(request.db, request.list, [itemOf(request)], keyOf(request), {
-        ...seenBy(request),
-        verb: 'remove one'
-      })
-      if (!('listId' in outcome)) throw await refuse(request, reply, outcome)
-      return replayed(reply, outcome.status).send(asChange(outcome))
+      const outcome = await itemService.removeItems(
+        request.db,
+        request.list,
+        [getItemRef(request)],
+        getIdempotencyKey(request),
+        {
+          ...parseIfMatch(request),
+          verb: 'remove one'
+        }
+      )
+      if (!('listId' in outcome)) throw await toProblem(request, reply, outcome)
+      return markIfReplayed(reply, outcome.status).send(toChangeJson(outcome))
     }
   )
 }

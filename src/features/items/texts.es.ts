@@ -1,7 +1,7 @@
-import type { Texts } from '../../i18n/catalogue.ts'
-import type { items as pt } from './texts.pt.ts'
+import type { Translations } from '../../i18n/catalogue.ts'
+import type { itemTexts as pt } from './texts.pt.ts'
 
-export const items: Texts<typeof pt> = {
+export const itemTexts: Translations<typeof pt> = {
   'label.type': 'Artículo',
   'label.quantity': 'Cantidad',
   'label.shop': 'Tienda (opcional)',

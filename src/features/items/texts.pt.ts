@@ -1,4 +1,4 @@
-export const items = {
+export const itemTexts = {
   'label.type': 'Artigo',
   'label.quantity': 'Quantidade',
   'label.shop': 'Loja (opcional)',

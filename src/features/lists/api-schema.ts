@@ -1,24 +1,25 @@
 import Type from 'typebox'
-import { ref } from '../../http/api/response-schemas.ts'
-import { MAX_NAME } from '../../lists/schema.ts'
+import { schemaRef } from '../../http/api/response-schemas.ts'
+import { MAX_LIST_NAME_LENGTH } from '../../lists/schema.ts'
 
-const IS_TEMPLATE = 'Whether it is kept to fill other lists with.'
+const IS_TEMPLATE_DESCRIPTION = 'Whether it is kept to fill other lists with.'
 
-const moment = (description: string) => Type.Union([Type.String({ format: 'date-time' }), Type.Null()], { description })
+const nullableDateTime = (description: string) =>
+  Type.Union([Type.String({ format: 'date-time' }), Type.Null()], { description })
 
-const described = {
+const listProperties = {
   id: Type.String({ description: 'By which paths name it.' }),
   name: Type.String({ description: 'Empty for the first list until somebody names it.' }),
   version: Type.Integer({ description: 'The number of its latest change.' }),
   isFirst: Type.Boolean({ description: 'Whether it is the account’s first list, which is always there.' }),
-  isTemplate: Type.Boolean({ description: IS_TEMPLATE }),
-  putAwayAt: moment('When it was put out of sight; null while it is in use.')
+  isTemplate: Type.Boolean({ description: IS_TEMPLATE_DESCRIPTION }),
+  putAwayAt: nullableDateTime('When it was put out of sight; null while it is in use.')
 }
 const EXAMPLE = { id: '7', name: 'Festa', version: 12, isFirst: false, isTemplate: false, putAwayAt: null }
 
 const listSchema = Type.Object(
   {
-    ...described,
+    ...listProperties,
     open: Type.Integer({ description: 'Items that are to buy.' }),
     done: Type.Integer({ description: 'Items that are ticked off.' }),
     role: Type.String({
@@ -33,7 +34,7 @@ const listSchema = Type.Object(
   }
 )
 const removedListSchema = Type.Object(
-  { ...described, removedAt: Type.String({ format: 'date-time', description: 'When it was removed.' }) },
+  { ...listProperties, removedAt: Type.String({ format: 'date-time', description: 'When it was removed.' }) },
   {
     $id: 'RemovedList',
     description: 'A list that was removed and can be restored.',
@@ -41,22 +42,22 @@ const removedListSchema = Type.Object(
   }
 )
 const listsSchema = Type.Object(
-  { lists: Type.Array(ref('List'), { description: 'The first list first.' }) },
+  { lists: Type.Array(schemaRef('List'), { description: 'The first list first.' }) },
   { $id: 'Lists', description: 'All lists of the account.' }
 )
 const removedListsSchema = Type.Object(
-  { lists: Type.Array(ref('RemovedList'), { description: 'The latest first.' }) },
+  { lists: Type.Array(schemaRef('RemovedList'), { description: 'The latest first.' }) },
   { $id: 'RemovedLists', description: 'Lists that can be restored.' }
 )
-const name = Type.String({ minLength: 1, maxLength: MAX_NAME, description: 'What it is called.' })
+const name = Type.String({ minLength: 1, maxLength: MAX_LIST_NAME_LENGTH, description: 'What it is called.' })
 export const newListSchema = Type.Object(
-  { name, isTemplate: Type.Optional(Type.Boolean({ description: IS_TEMPLATE })) },
+  { name, isTemplate: Type.Optional(Type.Boolean({ description: IS_TEMPLATE_DESCRIPTION })) },
   { $id: 'NewList', additionalProperties: false, description: 'A list to make.', examples: [{ name: 'Festa' }] }
 )
-export const listChangesSchema = Type.Object(
+export const listUpdateSchema = Type.Object(
   {
     name: Type.Optional(name),
-    isTemplate: Type.Optional(Type.Boolean({ description: IS_TEMPLATE })),
+    isTemplate: Type.Optional(Type.Boolean({ description: IS_TEMPLATE_DESCRIPTION })),
     isPutAway: Type.Optional(Type.Boolean({ description: 'Whether it is out of sight, with all that is on it.' }))
   },
   {
@@ -76,5 +77,5 @@ export const listSchemas = [
   listsSchema,
   removedListsSchema,
   newListSchema,
-  listChangesSchema
+  listUpdateSchema
 ]

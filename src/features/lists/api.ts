@@ -1,93 +1,98 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { Static } from 'typebox'
 import { getCaller } from '../../http/api/bearer.ts'
-import { API } from '../../http/api/plugin.ts'
-import { invalid, Problem } from '../../http/api/problem.ts'
+import { API_PREFIX } from '../../http/api/plugin.ts'
+import { invalidFieldsProblem, Problem } from '../../http/api/problem.ts'
 import {
-  etagOf,
-  keyOf,
-  mustMatchHeaders,
-  noQuery,
-  readHeaders,
-  replayed,
-  seenBy,
-  sendVersion,
-  writeHeaders
+  emptyQuerySchema,
+  formatVersionEtag,
+  getIdempotencyKey,
+  markIfReplayed,
+  parseIfMatch,
+  readHeadersSchema,
+  requiredIfMatchHeadersSchema,
+  sendWithEtag,
+  writeHeadersSchema
 } from '../../http/api/request.ts'
-import { asChange, listParams } from '../../http/api/resources/item.ts'
-import { describeList, listAsJson, momentOf } from '../../http/api/resources/list.ts'
-import { answers, answersUnlessKnown, OF_WRITES, ref } from '../../http/api/response-schemas.ts'
-import { type Reason, refusal } from '../../http/response/error-map.ts'
-import type { Done } from '../../lists/items/service.ts'
+import { listParamsSchema, toChangeJson } from '../../http/api/resources/item.ts'
+import { toBaseListJson, toIsoDateOrNull, toListJson } from '../../http/api/resources/list.ts'
+import {
+  conditionalResponseSchemas,
+  responseSchemas,
+  schemaRef,
+  WRITE_ERROR_STATUSES
+} from '../../http/api/response-schemas.ts'
+import { problemForReason, type RejectionReason } from '../../http/response/error-map.ts'
+import type { ChangeApplied } from '../../lists/items/service.ts'
 import { listForm } from '../../lists/schema.ts'
-import type { CountedListInfo, Lists } from '../../lists/service.ts'
+import type { ListService, ListSummary } from '../../lists/service.ts'
 import type { FieldError } from '../../shared/field-error.ts'
-import { type listChangesSchema, listSchemas, type newListSchema } from './api-schema.ts'
+import { listSchemas, type listUpdateSchema, type newListSchema } from './api-schema.ts'
 
-function checkName(given: string): string {
-  const checked = listForm.check({ name: given })
-  if (!checked.ok) throw invalid({ field: 'name', in: 'body', error: checked.errors.name as FieldError })
+function validateName(name: string): string {
+  const checked = listForm.check({ name: name })
+  if (!checked.ok) throw invalidFieldsProblem({ field: 'name', in: 'body', error: checked.errors.name as FieldError })
   return checked.value.name
 }
 
-export function listsApi(api: FastifyInstance, { lists }: { lists: Lists }): void {
+export function registerListApiRoutes(api: FastifyInstance, { listService }: { listService: ListService }): void {
   for (const schema of listSchemas) api.addSchema(schema)
-  const about = { tags: ['lists'], querystring: noQuery }
-  const list = { body: ref('List'), hasEtag: true }
+  const baseSchema = { tags: ['lists'], querystring: emptyQuerySchema }
+  const listResponse = { body: schemaRef('List'), hasEtag: true }
 
-  const find = async (request: FastifyRequest): Promise<CountedListInfo> => {
-    const found = await lists.find(request.db, request.list)
-    if (!found) throw new Problem('not_found')
-    return found
+  const getList = async (request: FastifyRequest): Promise<ListSummary> => {
+    const list = await listService.find(request.db, request.list)
+    if (!list) throw new Problem('not_found')
+    return list
   }
 
   /**
    * The list as a write left it, or why nothing was done. The answer to a request is the same however often and late it is
    * sent.
    */
-  const sendAfter = async (
+  const sendOutcome = async (
     request: FastifyRequest,
     reply: FastifyReply,
-    outcome: Done | { status: Reason }
+    outcome: ChangeApplied | { status: RejectionReason }
   ): Promise<FastifyReply> => {
     if (outcome.status === 'stale') {
-      const now = await find(request)
-      reply.header('etag', etagOf(now.version))
-      throw refusal(outcome.status, listAsJson(now))
+      const current = await getList(request)
+      reply.header('etag', formatVersionEtag(current.version))
+      throw problemForReason(outcome.status, toListJson(current))
     }
-    if (!('listId' in outcome)) throw refusal(outcome.status)
+    if (!('listId' in outcome)) throw problemForReason(outcome.status)
     const { version, status } = outcome
-    const then = await lists.after(request.db, request.list, outcome)
-    if (!then) throw new Problem('not_found')
-    return replayed(reply.header('etag', etagOf(version)), status).send(listAsJson(then))
+    const list = await listService.findAtVersion(request.db, request.list, outcome)
+    if (!list) throw new Problem('not_found')
+    return markIfReplayed(reply.header('etag', formatVersionEtag(version)), status).send(toListJson(list))
   }
 
   api.get(
     '/lists',
     {
       schema: {
-        ...about,
+        ...baseSchema,
         operationId: 'listLists',
         summary: 'All lists',
-        response: answers({ description: 'The lists, archived ones too.', body: ref('Lists') })
+        response: responseSchemas({ description: 'The lists, archived ones too.', body: schemaRef('Lists') })
       }
     },
-    async request => ({ lists: (await lists.all(request.db, getCaller(request).account.id)).map(listAsJson) })
+    async request => ({ lists: (await listService.findAll(request.db, getCaller(request).account.id)).map(toListJson) })
   )
 
   api.get(
     '/removed-lists',
     {
       schema: {
-        ...about,
+        ...baseSchema,
         operationId: 'listRemovedLists',
         summary: 'Lists that can be restored, for 30 days',
-        response: answers({ description: 'The removed lists.', body: ref('RemovedLists') })
+        response: responseSchemas({ description: 'The removed lists.', body: schemaRef('RemovedLists') })
       }
     },
     async request => {
-      const removed = await lists.recentlyRemoved(request.db, getCaller(request).account.id)
-      return { lists: removed.map(one => ({ ...describeList(one), removedAt: momentOf(one.removedAt) })) }
+      const removed = await listService.findRecentlyRemoved(request.db, getCaller(request).account.id)
+      return { lists: removed.map(list => ({ ...toBaseListJson(list), removedAt: toIsoDateOrNull(list.removedAt) })) }
     }
   )
 
@@ -95,19 +100,19 @@ export function listsApi(api: FastifyInstance, { lists }: { lists: Lists }): voi
     '/lists',
     {
       schema: {
-        ...about,
+        ...baseSchema,
         operationId: 'makeList',
         summary: 'Make a list',
-        headers: writeHeaders,
-        body: ref('NewList'),
-        response: answers(
+        headers: writeHeadersSchema,
+        body: schemaRef('NewList'),
+        response: responseSchemas(
           {
-            ...list,
+            ...listResponse,
             status: 201,
             description: 'The list.',
             headers: { Location: { type: 'string', description: 'Its path.' } }
           },
-          ...OF_WRITES,
+          ...WRITE_ERROR_STATUSES,
           404
         )
       }
@@ -115,11 +120,11 @@ export function listsApi(api: FastifyInstance, { lists }: { lists: Lists }): voi
     async (request, reply) => {
       const { isTemplate = false } = request.body
       const { id: accountId } = getCaller(request).account
-      const wanted = { name: checkName(request.body.name), isTemplate }
-      const outcome = await lists.make(request.db, accountId, wanted, keyOf(request))
-      if (!('listId' in outcome)) throw refusal(outcome.status)
-      reply.status(201).header('location', `${API}/lists/${outcome.listId}`)
-      return sendAfter(request, reply, outcome)
+      const newList = { name: validateName(request.body.name), isTemplate }
+      const outcome = await listService.create(request.db, accountId, newList, getIdempotencyKey(request))
+      if (!('listId' in outcome)) throw problemForReason(outcome.status)
+      reply.status(201).header('location', `${API_PREFIX}/lists/${outcome.listId}`)
+      return sendOutcome(request, reply, outcome)
     }
   )
 
@@ -127,63 +132,34 @@ export function listsApi(api: FastifyInstance, { lists }: { lists: Lists }): voi
     '/lists/:list',
     {
       schema: {
-        ...about,
+        ...baseSchema,
         operationId: 'getList',
         summary: 'One list',
-        params: listParams,
-        headers: readHeaders,
-        response: answersUnlessKnown({ ...list, description: 'The list.' }, 404)
+        params: listParamsSchema,
+        headers: readHeadersSchema,
+        response: conditionalResponseSchemas({ ...listResponse, description: 'The list.' }, 404)
       }
     },
     async (request, reply) => {
-      const found = await find(request)
-      return sendVersion(request, reply, found.version, listAsJson(found))
+      const list = await getList(request)
+      return sendWithEtag(request, reply, list.version, toListJson(list))
     }
   )
 
-  api.patch<{ Body: Static<typeof listChangesSchema> }>(
+  api.patch<{ Body: Static<typeof listUpdateSchema> }>(
     '/lists/:list',
     {
-      config: { needs: 'owner' },
+      config: { requiredRole: 'owner' },
       schema: {
-        ...about,
+        ...baseSchema,
         operationId: 'editList',
         summary: 'Rename a list, put it away, take it back',
-        params: listParams,
-        headers: mustMatchHeaders,
-        body: ref('ListChanges'),
-        response: answers({ ...list, description: 'The list, as it is now.' }, ...OF_WRITES, 404, 412, 428)
-      }
-    },
-    async (request, reply) => {
-      const { name, isTemplate, isPutAway } = request.body
-      const asked = [keyOf(request), seenBy(request)] as const
-      const { db } = request
-      const outcome =
-        name !== undefined
-          ? await lists.rename(db, request.list, checkName(name), ...asked)
-          : isTemplate !== undefined
-            ? await lists.setTemplate(db, request.list, isTemplate, ...asked)
-            : isPutAway
-              ? await lists.putAway(db, request.list, ...asked)
-              : await lists.takeBack(db, request.list, ...asked)
-      return sendAfter(request, reply, outcome)
-    }
-  )
-
-  api.delete(
-    '/lists/:list',
-    {
-      config: { needs: 'owner' },
-      schema: {
-        ...about,
-        operationId: 'removeList',
-        summary: 'Remove a list and all that is on it',
-        params: listParams,
-        headers: mustMatchHeaders,
-        response: answers(
-          { description: 'It is removed; for 30 days it can be restored.', body: ref('Change') },
-          ...OF_WRITES,
+        params: listParamsSchema,
+        headers: requiredIfMatchHeadersSchema,
+        body: schemaRef('ListChanges'),
+        response: responseSchemas(
+          { ...listResponse, description: 'The list, as it is now.' },
+          ...WRITE_ERROR_STATUSES,
           404,
           412,
           428
@@ -191,27 +167,71 @@ export function listsApi(api: FastifyInstance, { lists }: { lists: Lists }): voi
       }
     },
     async (request, reply) => {
-      const outcome = await lists.remove(request.db, request.list, keyOf(request), seenBy(request))
-      if (!('listId' in outcome)) return sendAfter(request, reply, outcome)
-      return replayed(reply, outcome.status).send(asChange(outcome))
+      const { name, isTemplate, isPutAway } = request.body
+      const writeArgs = [getIdempotencyKey(request), parseIfMatch(request)] as const
+      const { db } = request
+      const outcome =
+        name !== undefined
+          ? await listService.rename(db, request.list, validateName(name), ...writeArgs)
+          : isTemplate !== undefined
+            ? await listService.setTemplate(db, request.list, isTemplate, ...writeArgs)
+            : isPutAway
+              ? await listService.archive(db, request.list, ...writeArgs)
+              : await listService.unarchive(db, request.list, ...writeArgs)
+      return sendOutcome(request, reply, outcome)
+    }
+  )
+
+  api.delete(
+    '/lists/:list',
+    {
+      config: { requiredRole: 'owner' },
+      schema: {
+        ...baseSchema,
+        operationId: 'removeList',
+        summary: 'Remove a list and all that is on it',
+        params: listParamsSchema,
+        headers: requiredIfMatchHeadersSchema,
+        response: responseSchemas(
+          { description: 'It is removed; for 30 days it can be restored.', body: schemaRef('Change') },
+          ...WRITE_ERROR_STATUSES,
+          404,
+          412,
+          428
+        )
+      }
+    },
+    async (request, reply) => {
+      const outcome = await listService.remove(
+        request.db,
+        request.list,
+        getIdempotencyKey(request),
+        parseIfMatch(request)
+      )
+      if (!('listId' in outcome)) return sendOutcome(request, reply, outcome)
+      return markIfReplayed(reply, outcome.status).send(toChangeJson(outcome))
     }
   )
 
   api.post(
     '/lists/:list/restore',
     {
-      config: { needs: 'owner' },
+      config: { requiredRole: 'owner' },
       schema: {
-        ...about,
+        ...baseSchema,
         operationId: 'restoreList',
         summary: 'Bring a removed list back, with all that was on it',
-        params: listParams,
-        headers: writeHeaders,
-        response: answers({ ...list, description: 'The list.' }, ...OF_WRITES, 404)
+        params: listParamsSchema,
+        headers: writeHeadersSchema,
+        response: responseSchemas({ ...listResponse, description: 'The list.' }, ...WRITE_ERROR_STATUSES, 404)
       }
     },
     async (request, reply) => {
-      return sendAfter(request, reply, await lists.restore(request.db, request.list, keyOf(request)))
+      return sendOutcome(
+        request,
+        reply,
+        await listService.restore(request.db, request.list, getIdempotencyKey(request))
+      )
     }
   )
 }

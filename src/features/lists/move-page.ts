@@ -1,117 +1,125 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
-import { baseOf, nameOfList } from '../../http/auth/list-access.ts'
-import { fieldsOf } from '../../http/request/body-parser.ts'
-import { languageOf, translateFor } from '../../http/request/language.ts'
-import { pageKey, refuseForm } from '../../http/response/form-actions.ts'
-import { nothingWrong, respond, type Wrong } from '../../http/response/respond.ts'
-import { suffices } from '../../lists/access.ts'
-import { findNamed, listIdOf, parseId, parseIds } from '../../lists/ids.ts'
-import { amountBeside } from '../../lists/items/quantity.ts'
-import type { Carts } from '../../lists/items/service.ts'
-import { parseListRef } from '../../lists/schema.ts'
-import type { Lists } from '../../lists/service.ts'
-import { newKey } from '../../shared/crypto.ts'
-import { badRequest, notFound } from '../../shared/errors.ts'
-import { type AnyForm, type RawForm, typed } from '../../shared/form-schema.ts'
+import { listBasePath, listDisplayName } from '../../http/auth/list-access.ts'
+import { getFormBody } from '../../http/request/body-parser.ts'
+import { getRequestLanguage, getRequestTranslator } from '../../http/request/language.ts'
+import { formIdempotencyKey, rejectForm } from '../../http/response/form-actions.ts'
+import { type FormErrors, NO_ERRORS, respond } from '../../http/response/respond.ts'
+import { hasRole } from '../../lists/access.ts'
+import { findListById, parseId, parseIds, toListId } from '../../lists/ids.ts'
+import { formatAmountLabel } from '../../lists/items/quantity.ts'
+import type { ItemService } from '../../lists/items/service.ts'
+import { parseListIdField } from '../../lists/schema.ts'
+import type { ListService } from '../../lists/service.ts'
+import { generateUniqueKey } from '../../shared/crypto.ts'
+import { badRequestError, notFoundError } from '../../shared/errors.ts'
+import { type AnyForm, type RawForm, rawValue } from '../../shared/form-schema.ts'
 
 const moveForm: AnyForm = { fields: {}, hidden: ['operation', 'to', 'do', 'pagina'], repeated: ['id'] }
 
 /** Items on one page. The ids of a full list would not fit into one request. */
 const PAGE_SIZE = 1000
 
-interface Chosen {
+interface Selection {
   ids: readonly number[]
   to: string
   isAll?: boolean
 }
 
 /** Takes items of a list to another one, or copies them there. */
-export function movePage(pages: FastifyInstance, { lists, carts }: { lists: Lists; carts: Carts }): void {
-  const show = async (request: FastifyRequest, reply: FastifyReply, chosen: Chosen, wrong: Wrong) => {
+export function registerMoveItemsRoutes(
+  scope: FastifyInstance,
+  { listService, itemService }: { listService: ListService; itemService: ItemService }
+): void {
+  const renderPage = async (
+    request: FastifyRequest,
+    reply: FastifyReply,
+    selection: Selection,
+    formErrors: FormErrors
+  ) => {
     const { db, list } = request
-    const view = await carts.view(db, list)
-    const all = await lists.all(db, list.actorId)
-    if (!view) throw notFound()
-    const here = findNamed(all, list.id)
-    const { pagina } = request.method === 'POST' ? fieldsOf(request) : (request.query as RawForm)
+    const view = await itemService.findListView(db, list)
+    const all = await listService.findAll(db, list.actorId)
+    if (!view) throw notFoundError()
+    const source = findListById(all, list.id)
+    const { pagina } = request.method === 'POST' ? getFormBody(request) : (request.query as RawForm)
     const pageCount = Math.ceil(view.items.length / PAGE_SIZE)
-    const firstChosen = Math.max(
-      view.items.findIndex(({ id }) => id === chosen.ids[0]),
+    const firstSelectedIndex = Math.max(
+      view.items.findIndex(({ id }) => id === selection.ids[0]),
       0
     )
-    const pageNumber = Math.min(parseId(pagina) ?? Math.floor(firstChosen / PAGE_SIZE) + 1, pageCount)
-    const shown = view.items.slice((pageNumber - 1) * PAGE_SIZE, pageNumber * PAGE_SIZE)
+    const pageNumber = Math.min(parseId(pagina) ?? Math.floor(firstSelectedIndex / PAGE_SIZE) + 1, pageCount)
+    const pageItems = view.items.slice((pageNumber - 1) * PAGE_SIZE, pageNumber * PAGE_SIZE)
     return reply.page('lists/move', {
       pageNumber,
       newer: pageNumber > 1 ? `${list.base}/mover?pagina=${pageNumber - 1}` : null,
       older: pageNumber < pageCount ? `${list.base}/mover?pagina=${pageNumber + 1}` : null,
       base: list.base,
-      name: nameOfList(request, view.list),
-      items: shown.map(({ id, type, thousandths, unit, shop, doneAt }) => ({
+      name: listDisplayName(request, view.list),
+      items: pageItems.map(({ id, type, thousandths, unit, shop, doneAt }) => ({
         id,
         type,
         shop,
         isDone: doneAt !== null,
-        amount: amountBeside(thousandths, unit, languageOf(request)),
-        isChosen: chosen.isAll || chosen.ids.includes(id)
+        amount: formatAmountLabel(thousandths, unit, getRequestLanguage(request)),
+        isChosen: selection.isAll || selection.ids.includes(id)
       })),
       targets: all
-        .filter(one => one !== here && suffices(one.role, 'writer'))
-        .map(one => ({ ref: String(listIdOf(one)), name: nameOfList(request, one) })),
-      to: chosen.to,
-      operation: newKey(),
-      ...wrong
+        .filter(target => target !== source && hasRole(target.role, 'writer'))
+        .map(target => ({ ref: String(toListId(target)), name: listDisplayName(request, target) })),
+      to: selection.to,
+      operation: generateUniqueKey(),
+      ...formErrors
     })
   }
 
-  pages.get<{ Querystring: RawForm }>('/mover', { config: { needs: 'writer' } }, (request, reply) => {
+  scope.get<{ Querystring: RawForm }>('/mover', { config: { requiredRole: 'writer' } }, (request, reply) => {
     const ids = parseIds(request.query.artigo) ?? []
-    return show(request, reply, { ids, to: '' }, nothingWrong)
+    return renderPage(request, reply, { ids, to: '' }, NO_ERRORS)
   })
 
-  pages.post('/mover', { config: { form: moveForm, page: `${pages.prefix}/` } }, async (request, reply) => {
+  scope.post('/mover', { config: { form: moveForm, page: `${scope.prefix}/` } }, async (request, reply) => {
     const { db, list } = request
-    const fields = fieldsOf(request)
+    const fields = getFormBody(request)
     const ids = parseIds(fields.id)
-    const act = typed(fields, 'do')
-    if (ids && (act === 'todos' || act === 'nenhum')) {
-      const chosen = { ids: [], to: typed(fields, 'to'), isAll: act === 'todos' }
-      return show(request, reply, chosen, nothingWrong)
+    const action = rawValue(fields, 'do')
+    if (ids && (action === 'todos' || action === 'nenhum')) {
+      const selection = { ids: [], to: rawValue(fields, 'to'), isAll: action === 'todos' }
+      return renderPage(request, reply, selection, NO_ERRORS)
     }
-    if (!ids || (act !== 'mover' && act !== 'copiar')) throw badRequest()
-    const to = parseListRef(fields.to)
-    const page = (wrong: Wrong) => show(request, reply, { ids, to: typed(fields, 'to') }, wrong)
-    const t = translateFor(request)
+    if (!ids || (action !== 'mover' && action !== 'copiar')) throw badRequestError()
+    const to = parseListIdField(fields.to)
+    const page = (formErrors: FormErrors) => renderPage(request, reply, { ids, to: rawValue(fields, 'to') }, formErrors)
+    const t = getRequestTranslator(request)
     if (ids.length === 0 || to === undefined) {
       const message = t(ids.length === 0 ? 'move.none' : 'move.noTarget')
       return respond(request, reply, { status: 400, error: 'invalid', message, page })
     }
-    const key = pageKey(fields, act, ids.join(), to)
+    const key = formIdempotencyKey(fields, action, ids.join(), to)
     const result =
-      act === 'mover'
-        ? await carts.move(db, list, ids, to, key)
-        : await carts.copy(db, list, ids, to, key, { merge: true })
+      action === 'mover'
+        ? await itemService.move(db, list, ids, to, key)
+        : await itemService.copy(db, list, ids, to, key, { merge: true })
     const respondNothing = (status: string) =>
       respond(request, reply, {
-        goTo: `${list.base}/`,
+        redirectTo: `${list.base}/`,
         flash: { kind: 'info', key: 'move.gone' },
         json: { status, count: 0 }
       })
     if (result.status === 'nothing') return respondNothing('done')
-    if (!('listId' in result)) return refuseForm(request, reply, result.status, { page })
+    if (!('listId' in result)) return rejectForm(request, reply, result.status, { page })
     const count = 'items' in result ? result.items.length : ids.length - result.missing.length
     if (count === 0) return respondNothing(result.status)
-    const all = await lists.all(db, list.actorId)
-    const there = findNamed(all, to)
-    const name = there ? nameOfList(request, there) : t('list.title')
+    const all = await listService.findAll(db, list.actorId)
+    const target = findListById(all, to)
+    const name = target ? listDisplayName(request, target) : t('list.title')
     return respond(request, reply, {
-      goTo: `${list.base}/`,
+      redirectTo: `${list.base}/`,
       flash: {
         kind: 'success',
-        key: act === 'mover' ? 'flash.moved' : 'flash.copied',
+        key: action === 'mover' ? 'flash.moved' : 'flash.copied',
         params: { count, name },
         // A move is taken back where it left from, a copy where it went to.
-        undo: { path: `${act === 'mover' ? list.base : baseOf(to)}/anular`, version: result.version }
+        undo: { path: `${action === 'mover' ? list.base : listBasePath(to)}/anular`, version: result.version }
       },
       json: { status: result.status, version: result.version, count }
     })

@@ -1,29 +1,29 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
-import { nameOfList } from '../../http/auth/list-access.ts'
-import { languageOf } from '../../http/request/language.ts'
+import { listDisplayName } from '../../http/auth/list-access.ts'
+import { getRequestLanguage } from '../../http/request/language.ts'
 import { respond } from '../../http/response/respond.ts'
-import { amountBeside } from '../../lists/items/quantity.ts'
-import type { Carts } from '../../lists/items/service.ts'
-import { listAsText } from '../../lists/quick-entry/format.ts'
+import { formatAmountLabel } from '../../lists/items/quantity.ts'
+import type { ItemService } from '../../lists/items/service.ts'
+import { formatListAsText } from '../../lists/quick-entry/format.ts'
 import { groupByShop } from '../../lists/shops/groups.ts'
-import { notFound } from '../../shared/errors.ts'
+import { notFoundError } from '../../shared/errors.ts'
 
 /** A list on paper, and as text to send to somebody. What is in the basket is in neither. */
-export function printPage(pages: FastifyInstance, { carts }: { carts: Carts }): void {
-  const read = async (request: FastifyRequest) => {
+export function registerPrintRoutes(scope: FastifyInstance, { itemService }: { itemService: ItemService }): void {
+  const loadOpenItems = async (request: FastifyRequest) => {
     const { db, list } = request
-    const view = await carts.view(db, list)
-    if (!view) throw notFound()
+    const view = await itemService.findListView(db, list)
+    if (!view) throw notFoundError()
     const groups = groupByShop(
       view.items.filter(({ doneAt }) => doneAt === null),
       view.ordering
     )
-    return { base: list.base, name: nameOfList(request, view.list), groups }
+    return { base: list.base, name: listDisplayName(request, view.list), groups }
   }
 
-  pages.get('/imprimir', async (request, reply) => {
-    const { base, name, groups } = await read(request)
-    const lang = languageOf(request)
+  scope.get('/imprimir', async (request, reply) => {
+    const { base, name, groups } = await loadOpenItems(request)
+    const lang = getRequestLanguage(request)
     return reply.page('lists/print', {
       base,
       name,
@@ -33,17 +33,17 @@ export function printPage(pages: FastifyInstance, { carts }: { carts: Carts }): 
         items: items.map(({ type, thousandths, unit, note }) => ({
           type,
           note,
-          amount: amountBeside(thousandths, unit, lang)
+          amount: formatAmountLabel(thousandths, unit, lang)
         }))
       }))
     })
   })
 
-  pages.get('/texto', async (request, reply) => {
-    const { base, name, groups } = await read(request)
+  scope.get('/texto', async (request, reply) => {
+    const { base, name, groups } = await loadOpenItems(request)
     // What may be bought in several shops is in each of their groups, and once in the text.
     const items = [...new Set(groups.flatMap(group => group.items))]
-    const text = listAsText(
+    const text = formatListAsText(
       items.map(({ type, thousandths, unit, shop, note }) => ({
         name: type,
         thousandths,
@@ -52,7 +52,7 @@ export function printPage(pages: FastifyInstance, { carts }: { carts: Carts }): 
         note,
         done: false
       })),
-      languageOf(request)
+      getRequestLanguage(request)
     )
     if (request.headers.accept?.startsWith('text/plain')) {
       return reply.header('cache-control', 'no-store').type('text/plain; charset=utf-8').send(`${text}\n`)

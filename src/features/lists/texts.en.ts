@@ -1,7 +1,7 @@
-import type { Texts } from '../../i18n/catalogue.ts'
-import type { lists as pt } from './texts.pt.ts'
+import type { Translations } from '../../i18n/catalogue.ts'
+import type { listTexts as pt } from './texts.pt.ts'
 
-export const lists: Texts<typeof pt> = {
+export const listTexts: Translations<typeof pt> = {
   'label.listName': 'List name',
   'nav.lists': 'Lists',
   'lists.title': 'My lists',

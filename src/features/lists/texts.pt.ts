@@ -1,4 +1,4 @@
-export const lists = {
+export const listTexts = {
   'label.listName': 'Nome da lista',
   'nav.lists': 'Listas',
   'lists.title': 'As minhas listas',

@@ -1,15 +1,15 @@
 import type { OutgoingHttpHeaders, ServerResponse } from 'node:http'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
-import type { Tokens } from '../../accounts/tokens/service.ts'
-import type { Lifecycle } from '../../cluster/server-state.ts'
-import { recogniseBearer } from '../../http/api/bearer.ts'
+import type { TokenService } from '../../accounts/tokens/service.ts'
+import type { ServerState } from '../../cluster/server-state.ts'
+import { authenticateBearer } from '../../http/api/bearer.ts'
 import { wantsJson } from '../../http/request/language.ts'
 import type { ListVersion, ListWatcher } from '../../lists/watcher.ts'
 
 /** So often an event says that the stream is alive: a page gives it up after 8 s of silence (web/shared/live-updates.ts), balancers after 20 s. */
-const SIGN_MS = 3000
+const HEARTBEAT_INTERVAL_MS = 3000
 /** A stream ends after about this long. The browser reconnects, and its session is checked again. */
-const LIFE_MS = 5 * 60_000
+const STREAM_LIFETIME_MS = 5 * 60_000
 /** Streams per account and server: one more ends the oldest. */
 const MAX_STREAMS = 20
 
@@ -20,9 +20,9 @@ interface Stream {
   end: () => void
 }
 
-interface Parts {
-  lifecycle: Lifecycle
-  tokens: Tokens
+interface LiveUpdateDeps {
+  serverState: ServerState
+  tokenService: TokenService
   watcher: ListWatcher
 }
 
@@ -30,21 +30,24 @@ interface Parts {
  * `/eventos`, server-sent events: which list is at which version, and nothing of what is on it. Where a stream is cut on its way,
  * the same address tells it as JSON.
  */
-export function liveStream(site: FastifyInstance, { lifecycle, tokens, watcher }: Parts): void {
+export function registerLiveUpdateRoute(
+  scope: FastifyInstance,
+  { serverState, tokenService, watcher }: LiveUpdateDeps
+): void {
   const streams = new Set<Stream>()
 
-  const whoAsks = async (request: FastifyRequest): Promise<number | undefined> => {
+  const findAccountId = async (request: FastifyRequest): Promise<number | undefined> => {
     if (request.account) return request.account.id
-    const caller = await recogniseBearer(request, tokens)
+    const caller = await authenticateBearer(request, tokenService)
     return caller && 'account' in caller ? caller.account.id : undefined
   }
 
-  site.get('/eventos', { compress: false }, async (request, reply) => {
-    const accountId = await whoAsks(request)
+  scope.get('/eventos', { compress: false }, async (request, reply) => {
+    const accountId = await findAccountId(request)
     reply.header('cache-control', 'no-store')
     // Browsers do not come again after any status but 200.
     if (accountId === undefined) return reply.status(401).send({ error: 'unauthenticated' })
-    if (wantsJson(request)) return { lists: await watcher.versions(request.db, accountId) }
+    if (wantsJson(request)) return { lists: await watcher.getVersions(request.db, accountId) }
 
     // Without the second header nginx buffers the stream.
     reply.headers({ 'content-type': 'text/event-stream; charset=utf-8', 'x-accel-buffering': 'no' })
@@ -55,9 +58,9 @@ export function liveStream(site: FastifyInstance, { lifecycle, tokens, watcher }
     // At random, so that the browsers of a server that stops do not all reconnect at once.
     response.write(`retry: ${Math.round(200 + Math.random() * 800)}\n\n`)
     let isReady = false
-    const stopWatching = watcher.watch(accountId, news => {
+    const stopWatching = watcher.watch(accountId, updates => {
       // `ready` follows the first news, which name every list of the account.
-      response.write(news.map(asEvent).join('') + (isReady ? '' : asSign('ready')))
+      response.write(updates.map(formatListEvent).join('') + (isReady ? '' : formatSignalEvent('ready')))
       isReady = true
     })
     // It does not wait for `close`, which may never come: a write after the end would crash the process.
@@ -70,10 +73,10 @@ export function liveStream(site: FastifyInstance, { lifecycle, tokens, watcher }
       response,
       accountId,
       end,
-      endAt: performance.now() + LIFE_MS * (0.8 + Math.random() * 0.4)
+      endAt: performance.now() + STREAM_LIFETIME_MS * (0.8 + Math.random() * 0.4)
     }
-    const own = [...streams].filter(one => one.accountId === accountId)
-    if (own.length >= MAX_STREAMS) own[0]?.end()
+    const accountStreams = [...streams].filter(other => other.accountId === accountId)
+    if (accountStreams.length >= MAX_STREAMS) accountStreams[0]?.end()
     streams.add(stream)
     response.once('close', end)
   })
@@ -81,12 +84,12 @@ export function liveStream(site: FastifyInstance, { lifecycle, tokens, watcher }
   const timer = setInterval(() => {
     const now = performance.now()
     for (const stream of streams) {
-      if (lifecycle.isDraining || stream.endAt <= now) stream.end()
-      else stream.response.write(asSign('alive'))
+      if (serverState.isDraining || stream.endAt <= now) stream.end()
+      else stream.response.write(formatSignalEvent('alive'))
     }
-  }, SIGN_MS)
+  }, HEARTBEAT_INTERVAL_MS)
   timer.unref()
-  site.addHook('preClose', done => {
+  scope.addHook('preClose', done => {
     clearInterval(timer)
     watcher.stop()
     for (const stream of streams) stream.end()
@@ -95,5 +98,5 @@ export function liveStream(site: FastifyInstance, { lifecycle, tokens, watcher }
 }
 
 /** Browsers drop an event without data. */
-const asSign = (event: string): string => `event: ${event}\ndata: 1\n\n`
-const asEvent = (news: ListVersion): string => `event: list\ndata: ${JSON.stringify(news)}\n\n`
+const formatSignalEvent = (event: string): string => `event: ${event}\ndata: 1\n\n`
+const formatListEvent = (update: ListVersion): string => `event: list\ndata: ${JSON.stringify(update)}\n\n`

@@ -4,13 +4,13 @@ import type { OpenIdLogin } from '../../accounts/openid/service.ts'
 import {
   clearCookie,
   createSigner,
+  deriveSigningKeys,
   findCookieNames,
-  keysFor,
-  ownValues,
-  setCookie
+  setCookie,
+  trustedCookieValues
 } from '../../http/request/cookies.ts'
-import { digest } from '../../shared/crypto.ts'
-import type { Question } from './provider.ts'
+import { computeDigest } from '../../shared/crypto.ts'
+import type { AuthorizationChecks } from './provider.ts'
 
 /** The choices that a user brings from the login page. */
 export interface LoginOptions {
@@ -22,13 +22,13 @@ export interface LoginOptions {
 /** The user is at the provider. */
 interface PendingRequest extends LoginOptions {
   step: 'asked'
-  question: Question
+  question: AuthorizationChecks
   /** Set if the user is signed in here, and returns to the account page. */
   accountId?: number
 }
 
 /** What is known between two requests of one who signs in, whichever web server answers them. */
-export type Kept =
+export type OidcFlowState =
   | PendingRequest
   /** Is asked for the password of the account with this e-mail: nothing here signs in without it. */
   | ({ step: 'joining'; login: OpenIdLogin; email: string } & LoginOptions)
@@ -37,59 +37,59 @@ export type Kept =
   /** Has just signed in there again, in this session. */
   | { step: 'shown'; session: string }
 
-const COOKIE = 'carrinho_openid'
-const PENDING_PREFIX = `${COOKIE}_`
+const COOKIE_NAME = 'carrinho_openid'
+const PENDING_PREFIX = `${COOKIE_NAME}_`
 /** Long enough to look up one's password for the provider. */
-const KEPT_S = 15 * 60
+const COOKIE_MAX_AGE_SECONDS = 15 * 60
 /** Browsers drop a cookie with more than 4096, its name among them. */
-const MAX_LENGTH = 4000
+const MAX_COOKIE_LENGTH = 4000
 /** For all these cookies together: nginx and Apache reject a `Cookie` header of more than 8 KB. */
 const MAX_TOTAL_LENGTH = 5000
 
-interface Dated {
-  kept: Kept
+interface CookiePayload {
+  kept: OidcFlowState
   /** In milliseconds since 1970. */
   since: number
 }
 
-interface SentCookie extends Dated {
+interface ReceivedCookie extends CookiePayload {
   name: string
   /** The length of its name and value. */
   length: number
 }
 
-export type OpenIdCookie = ReturnType<typeof openIdCookie>
+export type OpenIdFlowCookie = ReturnType<typeof createOpenIdFlowCookie>
 
-const getPendingName = (state: string): string => PENDING_PREFIX + digest(state).slice(0, 12)
+const getPendingName = (state: string): string => PENDING_PREFIX + computeDigest(state).slice(0, 12)
 
-const isLive = ({ since }: Dated): boolean => Date.now() < since + KEPT_S * 1000
+const isLive = ({ since }: CookiePayload): boolean => Date.now() < since + COOKIE_MAX_AGE_SECONDS * 1000
 
 /**
  * Signed cookies. Each pending authorization request has its own, so that tabs do not overwrite each other's. The later steps
  * share one.
  */
-export function openIdCookie(secrets: string[]) {
-  const { sign, signedBy } = createSigner(keysFor('openid', secrets))
+export function createOpenIdFlowCookie(secrets: string[]) {
+  const { sign, findSigningKey } = createSigner(deriveSigningKeys('openid', secrets))
 
-  const write = (kept: Kept, since: number): string => {
-    const text = deflateRawSync(JSON.stringify({ kept, since } satisfies Dated)).toString('base64url')
+  const encode = (flow: OidcFlowState, since: number): string => {
+    const text = deflateRawSync(JSON.stringify({ kept: flow, since } satisfies CookiePayload)).toString('base64url')
     return `${text}.${sign(text)}`
   }
 
   /** Returns expired values too, but none that another site on this host has signed. */
-  const readSigned = (request: FastifyRequest, name: string): SentCookie[] =>
-    ownValues(request, name).flatMap(value => {
+  const readSigned = (request: FastifyRequest, name: string): ReceivedCookie[] =>
+    trustedCookieValues(request, name).flatMap(value => {
       const [text = '', signature = ''] = value.split('.')
-      if (signedBy(text, signature) === undefined) return []
-      const dated = JSON.parse(inflateRawSync(Buffer.from(text, 'base64url')).toString()) as Dated
-      return { ...dated, name, length: name.length + value.length }
+      if (findSigningKey(text, signature) === undefined) return []
+      const payload = JSON.parse(inflateRawSync(Buffer.from(text, 'base64url')).toString()) as CookiePayload
+      return { ...payload, name, length: name.length + value.length }
     })
 
   /** Deletes the oldest pending requests that do not fit beside a new cookie of this length. */
   const evictPending = (reply: FastifyReply, newLength: number): void => {
     const { request } = reply
     const pending = findCookieNames(request, PENDING_PREFIX).flatMap(name => readSigned(request, name))
-    let total = newLength + (readSigned(request, COOKIE)[0]?.length ?? 0)
+    let total = newLength + (readSigned(request, COOKIE_NAME)[0]?.length ?? 0)
     // Browsers send older cookies first, which decides between equal times.
     for (const { name, length } of pending.reverse().sort((a, b) => b.since - a.since)) {
       total += length
@@ -98,34 +98,34 @@ export function openIdCookie(secrets: string[]) {
   }
 
   return {
-    write,
+    encode,
 
-    keep(reply: FastifyReply, kept: Kept): void {
+    set(reply: FastifyReply, flow: OidcFlowState): void {
       const now = Date.now()
-      const whole = write(kept, now)
-      const isShort = whole.length <= MAX_LENGTH || !('next' in kept)
+      const encoded = encode(flow, now)
+      const fits = encoded.length <= MAX_COOKIE_LENGTH || !('next' in flow)
       // If `next` is too long for a cookie, its query is dropped.
-      const value = isShort ? whole : write({ ...kept, next: kept.next.split('?', 1)[0] ?? '' }, now)
-      const name = kept.step === 'asked' ? getPendingName(kept.question.state) : COOKIE
-      if (kept.step === 'asked') evictPending(reply, name.length + value.length)
-      setCookie(reply, name, value, 'isShared' in kept && kept.isShared ? undefined : KEPT_S)
+      const value = fits ? encoded : encode({ ...flow, next: flow.next.split('?', 1)[0] ?? '' }, now)
+      const name = flow.step === 'asked' ? getPendingName(flow.question.state) : COOKIE_NAME
+      if (flow.step === 'asked') evictPending(reply, name.length + value.length)
+      setCookie(reply, name, value, 'isShared' in flow && flow.isShared ? undefined : COOKIE_MAX_AGE_SECONDS)
     },
 
     /** Finds the pending request with this `state`, and deletes its cookie. */
     takePending(reply: FastifyReply, state: string): (PendingRequest & { since: number }) | undefined {
       // Release 5be4ddd stored it in the shared cookie.
-      const cookies = [getPendingName(state), COOKIE].flatMap(name => readSigned(reply.request, name))
-      for (const { kept, since, name } of cookies.filter(isLive)) {
-        if (kept.step !== 'asked' || kept.question.state !== state) continue
+      const cookies = [getPendingName(state), COOKIE_NAME].flatMap(name => readSigned(reply.request, name))
+      for (const { kept: flow, since, name } of cookies.filter(isLive)) {
+        if (flow.step !== 'asked' || flow.question.state !== state) continue
         clearCookie(reply, name)
-        return { ...kept, since }
+        return { ...flow, since }
       }
       return undefined
     },
 
     /** Undefined for what is past its time, and for what none of our secrets signed. */
-    read: (request: FastifyRequest): Dated | undefined => readSigned(request, COOKIE).find(isLive),
+    read: (request: FastifyRequest): CookiePayload | undefined => readSigned(request, COOKIE_NAME).find(isLive),
 
-    forget: (reply: FastifyReply): void => clearCookie(reply, COOKIE)
+    clear: (reply: FastifyReply): void => clearCookie(reply, COOKIE_NAME)
   }
 }

@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type * as Client from 'openid-client'
-import type { OpenId } from '../../config/openid.ts'
+import type { OpenIdConfig } from '../../config/openid.ts'
 
 /** What the answer is checked with: kept by the browser, as any web server may get it. */
-export interface Question {
+export interface AuthorizationChecks {
   state: string
   nonce: string
   /** Of PKCE: with it alone the answer's code is worth anything. */
@@ -11,44 +11,44 @@ export interface Question {
 }
 
 /** Who somebody is at the provider. */
-export interface Person {
+export interface OpenIdUser {
   issuer: string
   subject: string
   /** Undefined where the provider does not tell. */
   email: string | undefined
   /** Whether the provider has seen that they get what is sent there. */
-  isVerified: boolean
+  isEmailVerified: boolean
   name: string | undefined
   /** When they showed the provider who they are, in milliseconds since 1970, where it tells. */
-  shownAt: number | undefined
+  authenticatedAt: number | undefined
 }
 
 /** Why nobody is signed in. `cancelled`: they did not want to; `stale`: the answer is no longer good for anything. */
-type NotSignedIn = 'away' | 'cancelled' | 'stale'
+type SignInFailure = 'away' | 'cancelled' | 'stale'
 
 /** It could not be asked, or answered wrongly. The message is for the operator, and tells of nobody. */
-export class ProviderError extends Error {
-  readonly outcome: NotSignedIn
+export class OpenIdProviderError extends Error {
+  readonly outcome: SignInFailure
 
-  constructor(outcome: NotSignedIn, cause: unknown) {
-    super(describe(cause) + describeIssuerMismatch(cause))
+  constructor(outcome: SignInFailure, cause: unknown) {
+    super(describeError(cause) + describeIssuerMismatch(cause))
     this.outcome = outcome
   }
 }
 
 /** All that one request waits for the provider: with the database's time it is less than balancers wait for an answer. */
-const PATIENCE_S = 5
+const PROVIDER_TIMEOUT_SECONDS = 5
 /** Its configuration is asked for again after that. */
-const KNOWN_MS = 60 * 60_000
+const DISCOVERY_TTL_MS = 60 * 60_000
 
-export type Provider = ReturnType<typeof openIdProvider>
+export type OpenIdProvider = ReturnType<typeof createOpenIdProvider>
 
 /** @param redirectUri where it sends people back to */
-export function openIdProvider({ issuer, clientId, clientSecret }: OpenId, redirectUri: string) {
-  let known: { configuration: Promise<Client.Configuration>; until: number } | undefined
+export function createOpenIdProvider({ issuer, clientId, clientSecret }: OpenIdConfig, redirectUri: string) {
+  let cached: { configuration: Promise<Client.Configuration>; expiresAt: number } | undefined
 
   const discover = async (): Promise<Client.Configuration> => {
-    const client = await load()
+    const client = await loadClient()
     const { protocol } = new URL(issuer)
     // Basic authentication is the default for a client that was registered without a method.
     const authenticate: Client.ClientAuth = (server, ...rest) => {
@@ -57,20 +57,20 @@ export function openIdProvider({ issuer, clientId, clientSecret }: OpenId, redir
       return (isBasic ? createBasicAuth : client.ClientSecretPost)(clientSecret)(server, ...rest)
     }
     return client.discovery(new URL(issuer), clientId, clientSecret, authenticate, {
-      timeout: PATIENCE_S,
+      timeout: PROVIDER_TIMEOUT_SECONDS,
       execute: [client.enableNonRepudiationChecks, ...(protocol === 'http:' ? [client.allowInsecureRequests] : [])]
     })
   }
 
   /** Whoever comes meanwhile waits for the same answer; one that failed is forgotten. */
-  const configuration = (): Promise<Client.Configuration> => {
-    if (known && performance.now() < known.until) return known.configuration
-    const asked = { configuration: discover(), until: performance.now() + KNOWN_MS }
-    known = asked
-    asked.configuration.catch(() => {
-      if (known === asked) known = undefined
+  const getConfiguration = (): Promise<Client.Configuration> => {
+    if (cached && performance.now() < cached.expiresAt) return cached.configuration
+    const entry = { configuration: discover(), expiresAt: performance.now() + DISCOVERY_TTL_MS }
+    cached = entry
+    entry.configuration.catch(() => {
+      if (cached === entry) cached = undefined
     })
-    return asked.configuration
+    return entry.configuration
   }
 
   return {
@@ -79,10 +79,10 @@ export function openIdProvider({ issuer, clientId, clientSecret }: OpenId, redir
      * @param afresh they are to show who they are, though the provider may know them still
      * @throws ProviderError
      */
-    ask: (afresh: boolean): Promise<{ url: URL; question: Question }> =>
-      inTime(async () => {
-        const [client, provider] = await Promise.all([load(), configuration()])
-        const question = {
+    startAuthorization: (forceLogin: boolean): Promise<{ url: URL; checks: AuthorizationChecks }> =>
+      withProviderTimeout(async () => {
+        const [client, provider] = await Promise.all([loadClient(), getConfiguration()])
+        const checks = {
           state: client.randomState(),
           nonce: client.randomNonce(),
           verifier: client.randomPKCECodeVerifier()
@@ -90,24 +90,24 @@ export function openIdProvider({ issuer, clientId, clientSecret }: OpenId, redir
         const url = client.buildAuthorizationUrl(provider, {
           redirect_uri: redirectUri,
           scope: 'openid email profile',
-          state: question.state,
-          nonce: question.nonce,
-          code_challenge: await client.calculatePKCECodeChallenge(question.verifier),
+          state: checks.state,
+          nonce: checks.nonce,
+          code_challenge: await client.calculatePKCECodeChallenge(checks.verifier),
           code_challenge_method: 'S256',
-          ...(afresh && { prompt: 'login', max_age: '0' })
+          ...(forceLogin && { prompt: 'login', max_age: '0' })
         })
-        return { url, question }
+        return { url, checks }
       }),
 
     /**
      * Who came back, by the query of the address that they came to.
      * @throws ProviderError
      */
-    recognise: (query: string, { state, nonce, verifier }: Question): Promise<Person> =>
-      inTime(async () => {
+    completeAuthorization: (query: string, { state, nonce, verifier }: AuthorizationChecks): Promise<OpenIdUser> =>
+      withProviderTimeout(async () => {
         const url = new URL(redirectUri)
         url.search = query
-        const [client, provider] = await Promise.all([load(), configuration()])
+        const [client, provider] = await Promise.all([loadClient(), getConfiguration()])
         const tokens = await client.authorizationCodeGrant(provider, url, {
           expectedState: state,
           expectedNonce: nonce,
@@ -116,16 +116,19 @@ export function openIdProvider({ issuer, clientId, clientSecret }: OpenId, redir
         const claims = tokens.claims()
         if (!claims) throw new Error('the provider sent no ID token')
         // Many tell of an e-mail only where they are asked for it.
-        const needsUserInfo = !textOf(claims.email) && provider.serverMetadata().userinfo_endpoint !== undefined
-        const told = needsUserInfo ? await client.fetchUserInfo(provider, tokens.access_token, claims.sub) : claims
+        const needsUserInfo =
+          !toNonEmptyString(claims.email) && provider.serverMetadata().userinfo_endpoint !== undefined
+        const profile = needsUserInfo ? await client.fetchUserInfo(provider, tokens.access_token, claims.sub) : claims
         return {
           issuer: claims.iss,
           subject: claims.sub,
-          email: textOf(told.email),
+          email: toNonEmptyString(profile.email),
           // Some write it as a text.
-          isVerified: String(told.email_verified) === 'true',
-          name: [told.name, claims.name, told.preferred_username, claims.preferred_username].map(textOf).find(Boolean),
-          shownAt: claims.auth_time === undefined ? undefined : claims.auth_time * 1000
+          isEmailVerified: String(profile.email_verified) === 'true',
+          name: [profile.name, claims.name, profile.preferred_username, claims.preferred_username]
+            .map(toNonEmptyString)
+            .find(Boolean),
+          authenticatedAt: claims.auth_time === undefined ? undefined : claims.auth_time * 1000
         }
       })
   }
@@ -147,37 +150,38 @@ const formEncode = (text: string): string =>
     .replaceAll('%20', '+')
 
 /** Stops waiting after `PATIENCE_S`. The work goes on, and the next request may use its result. @throws ProviderError */
-async function inTime<R>(work: () => Promise<R>): Promise<R> {
-  const ended = new AbortController()
-  const patience = sleep(PATIENCE_S * 1000, undefined, { signal: ended.signal }).then(() => {
-    throw new Error(`no answer within ${PATIENCE_S} s`)
+async function withProviderTimeout<R>(work: () => Promise<R>): Promise<R> {
+  const controller = new AbortController()
+  const timeout = sleep(PROVIDER_TIMEOUT_SECONDS * 1000, undefined, { signal: controller.signal }).then(() => {
+    throw new Error(`no answer within ${PROVIDER_TIMEOUT_SECONDS} s`)
   })
   try {
-    return await Promise.race([work(), patience])
+    return await Promise.race([work(), timeout])
   } catch (error) {
-    throw new ProviderError(outcomeOf(error), error)
+    throw new OpenIdProviderError(classifyFailure(error), error)
   } finally {
-    ended.abort()
+    controller.abort()
   }
 }
 
 /** When it is first needed: most sites have no provider. */
-const load = (): Promise<typeof Client> => import('openid-client')
+const loadClient = (): Promise<typeof Client> => import('openid-client')
 
-const textOf = (claim: unknown): string | undefined => (typeof claim === 'string' && claim !== '' ? claim : undefined)
+const toNonEmptyString = (claim: unknown): string | undefined =>
+  typeof claim === 'string' && claim !== '' ? claim : undefined
 
 /** By the codes of RFC 6749. */
-function outcomeOf(error: unknown): NotSignedIn {
+function classifyFailure(error: unknown): SignInFailure {
   const { error: code } = error as { error?: unknown }
   if (code === 'access_denied') return 'cancelled'
   return code === 'invalid_grant' ? 'stale' : 'away'
 }
 
 /** Keeps only codes and the library's messages: the provider's description may hold personal data. */
-function describe(error: unknown): string {
-  const { code, error: said, message, cause } = error as Record<string, unknown>
-  const own = [code, said, message].filter(part => typeof part === 'string').join(': ')
-  return (cause instanceof Error ? `${own}: ${describe(cause)}` : own).slice(0, 300)
+function describeError(error: unknown): string {
+  const { code, error: oauthError, message, cause } = error as Record<string, unknown>
+  const summary = [code, oauthError, message].filter(part => typeof part === 'string').join(': ')
+  return (cause instanceof Error ? `${summary}: ${describeError(cause)}` : summary).slice(0, 300)
 }
 
 /** The `cause` that the library attaches to a failed comparison. */

@@ -1,92 +1,99 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
-import type { EmailDoubt } from '../../accounts/email-typos.ts'
+import type { EmailTypo } from '../../accounts/email-typos.ts'
 import type { Account } from '../../accounts/login/device-token.ts'
-import { forgottenForm, identityFrom } from '../../accounts/schema.ts'
-import type { Accounts } from '../../accounts/service.ts'
-import { visitorOf } from '../../http/auth/device-cookie.ts'
-import { askToWait } from '../../http/auth/failed-attempts.ts'
+import { buildIdentity, forgotPasswordForm } from '../../accounts/schema.ts'
+import type { AccountService } from '../../accounts/service.ts'
+import { getClientInfo } from '../../http/auth/device-cookie.ts'
+import { rejectThrottled } from '../../http/auth/failed-attempts.ts'
 import { signIn } from '../../http/auth/session.ts'
-import type { signupDoor } from '../../http/auth/signup-policy.ts'
-import { logSecurity } from '../../http/logging/security-log.ts'
-import { fieldsOf } from '../../http/request/body-parser.ts'
-import { answered, askAbout, questionOf } from '../../http/response/email-confirmation.ts'
-import { nothingWrong, respond, type Wrong } from '../../http/response/respond.ts'
+import type { createSignupPolicy } from '../../http/auth/signup-policy.ts'
+import { logSecurityEvent } from '../../http/logging/security-log.ts'
+import { getFormBody } from '../../http/request/body-parser.ts'
+import {
+  findEmailTypoToConfirm,
+  toEmailTypoErrors,
+  withConfirmedEmail
+} from '../../http/response/email-confirmation.ts'
+import { type FormErrors, NO_ERRORS, respond } from '../../http/response/respond.ts'
 import type { FieldErrors, RawForm } from '../../shared/form-schema.ts'
-import { loginPath, type OpenIdParts, rejectStaleStep, tell } from './flow.ts'
+import { buildLoginPath, type OpenIdDeps, redirectWithError, rejectStaleLoginStep } from './flow.ts'
 import type { LoginOptions } from './flow-cookie.ts'
 
-export const EMAIL_PAGE = '/login/openid/email'
+export const OPENID_EMAIL_PATH = '/login/openid/email'
 
-const emailForm = { ...forgottenForm, hidden: ['ask', 'sure'] }
+const emailForm = { ...forgotPasswordForm, hidden: ['ask', 'sure'] }
 
-export interface SignupDeps extends OpenIdParts {
-  accounts: Accounts
-  maySignUp: ReturnType<typeof signupDoor>
+export interface OpenIdSignupDeps extends OpenIdDeps {
+  accountService: AccountService
+  canSignUp: ReturnType<typeof createSignupPolicy>
 }
 
-export function rejectClosedSignup(request: FastifyRequest, reply: FastifyReply, options: LoginOptions): unknown {
-  logSecurity(request, 'signup.closed')
-  return tell(request, reply, loginPath(options), 'openid.closed', {})
+export function rejectClosedOpenIdSignup(request: FastifyRequest, reply: FastifyReply, options: LoginOptions): unknown {
+  logSecurityEvent(request, 'signup.closed')
+  return redirectWithError(request, reply, buildLoginPath(options), 'openid.closed', {})
 }
 
-export async function finishSignup(
+export async function finishOpenIdSignup(
   request: FastifyRequest,
   reply: FastifyReply,
   account: Account,
   { next, isShared }: LoginOptions
 ): Promise<unknown> {
   await signIn(request, account, isShared)
-  logSecurity(request, 'signup', { by: 'openid' })
+  logSecurityEvent(request, 'signup', { by: 'openid' })
   return respond(request, reply, {
-    goTo: next,
+    redirectTo: next,
     flash: { kind: 'success', key: 'flash.signedUp', params: { name: account.name } }
   })
 }
 
 /** Asks a new user for the e-mail address that the provider did not send. It is unverified, so it only creates an account. */
-export function registerEmailRoutes(pages: FastifyInstance, { cookie, name, accounts, maySignUp }: SignupDeps): void {
-  const show = (reply: FastifyReply, raw: RawForm, errors: Wrong, question: EmailDoubt | null = null) =>
-    reply.page('auth/openid-email', { fields: emailForm.fields, form: emailForm.typed(raw), question, ...errors })
+export function registerOpenIdEmailRoutes(
+  scope: FastifyInstance,
+  { cookie, name, accountService, canSignUp }: OpenIdSignupDeps
+): void {
+  const renderPage = (reply: FastifyReply, raw: RawForm, errors: FormErrors, emailTypo: EmailTypo | null = null) =>
+    reply.page('auth/openid-email', { fields: emailForm.fields, form: emailForm.rawValues(raw), emailTypo, ...errors })
 
-  pages.get(EMAIL_PAGE, async (request, reply) => {
-    if (cookie.read(request)?.kept.step !== 'email') return rejectStaleStep(request, reply, name)
-    return respond(request, reply, { page: () => show(reply, {}, nothingWrong) })
+  scope.get(OPENID_EMAIL_PATH, async (request, reply) => {
+    if (cookie.read(request)?.kept.step !== 'email') return rejectStaleLoginStep(request, reply, name)
+    return respond(request, reply, { page: () => renderPage(reply, {}, NO_ERRORS) })
   })
 
-  pages.post(EMAIL_PAGE, { config: { form: emailForm } }, async (request, reply) => {
+  scope.post(OPENID_EMAIL_PATH, { config: { form: emailForm } }, async (request, reply) => {
     const flow = cookie.read(request)?.kept
-    if (flow?.step !== 'email') return rejectStaleStep(request, reply, name)
-    if (!(await maySignUp(request, flow.next))) return rejectClosedSignup(request, reply, flow)
+    if (flow?.step !== 'email') return rejectStaleLoginStep(request, reply, name)
+    if (!(await canSignUp(request, flow.next))) return rejectClosedOpenIdSignup(request, reply, flow)
 
-    const fields = answered(fieldsOf(request))
-    const form = (question?: EmailDoubt) => ({
+    const fields = withConfirmedEmail(getFormBody(request))
+    const formContext = (emailTypo?: EmailTypo) => ({
       error: 'signup',
-      page: (errors: Wrong) => show(reply, fields, errors, question)
+      page: (errors: FormErrors) => renderPage(reply, fields, errors, emailTypo)
     })
-    const reject = (errors: FieldErrors, question?: EmailDoubt) =>
-      respond(request, reply, { ...form(question), status: 400, errors })
+    const reject = (errors: FieldErrors, emailTypo?: EmailTypo) =>
+      respond(request, reply, { ...formContext(emailTypo), status: 400, errors })
     const checked = emailForm.check(fields)
     if (!checked.ok) return reject(checked.errors)
-    const identity = identityFrom(flow.name, checked.value.email)
+    const identity = buildIdentity(flow.name, checked.value.email)
     if (!identity) return reject({ email: { key: 'field.email' } })
-    const question = questionOf(fields, identity.email)
-    if (question) return reject(askAbout(question), question)
+    const emailTypo = findEmailTypoToConfirm(fields, identity.email)
+    if (emailTypo) return reject(toEmailTypoErrors(emailTypo), emailTypo)
 
     // Only the provider signs a user in to an existing account, or a copy of this cookie would outlast the logout.
-    if (await accounts.findByOpenId(request.db, flow.login, identity.email)) {
-      cookie.forget(reply)
-      return tell(request, reply, loginPath(flow), 'openid.stale', { name })
+    if (await accountService.findByOpenId(request.db, flow.login, identity.email)) {
+      cookie.clear(reply)
+      return redirectWithError(request, reply, buildLoginPath(flow), 'openid.stale', { name })
     }
-    const result = await accounts.signUpByOpenId(request.db, flow.login, identity, visitorOf(request))
+    const result = await accountService.signUpWithOpenId(request.db, flow.login, identity, getClientInfo(request))
     if (result === 'taken') {
-      logSecurity(request, 'signup.taken')
+      logSecurityEvent(request, 'signup.taken')
       return reject({ email: { key: 'openid.email.taken', params: { name } } })
     }
     if ('waitSeconds' in result) {
-      logSecurity(request, 'signup.throttled', result)
-      return askToWait(request, reply, result, 'signup.throttled', form())
+      logSecurityEvent(request, 'signup.throttled', result)
+      return rejectThrottled(request, reply, result, 'signup.throttled', formContext())
     }
-    cookie.forget(reply)
-    return finishSignup(request, reply, result, flow)
+    cookie.clear(reply)
+    return finishOpenIdSignup(request, reply, result, flow)
   })
 }

@@ -1,7 +1,7 @@
-import type { Texts } from '../../i18n/catalogue.ts'
-import type { openid as pt } from './texts.pt.ts'
+import type { Translations } from '../../i18n/catalogue.ts'
+import type { openIdTexts as pt } from './texts.pt.ts'
 
-export const openid: Texts<typeof pt> = {
+export const openIdTexts: Translations<typeof pt> = {
   'openid.enter': 'Sign in with {name}',
   'openid.enterShared': 'Sign in with {name} on a shared computer',
   'openid.enterShared.hint': 'When you are done, sign out of {name} too.',

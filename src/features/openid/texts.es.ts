@@ -1,7 +1,7 @@
-import type { Texts } from '../../i18n/catalogue.ts'
-import type { openid as pt } from './texts.pt.ts'
+import type { Translations } from '../../i18n/catalogue.ts'
+import type { openIdTexts as pt } from './texts.pt.ts'
 
-export const openid: Texts<typeof pt> = {
+export const openIdTexts: Translations<typeof pt> = {
   'openid.enter': 'Entrar con {name}',
   'openid.enterShared': 'Entrar con {name} en un ordenador compartido',
   'openid.enterShared.hint': 'Cuando termines, cierra también la sesión en {name}.',

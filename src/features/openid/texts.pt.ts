@@ -1,4 +1,4 @@
-export const openid = {
+export const openIdTexts = {
   'openid.enter': 'Entrar com {name}',
   'openid.enterShared': 'Entrar com {name} num computador partilhado',
   'openid.enterShared.hint': 'No fim, termine também a sessão em {name}.',

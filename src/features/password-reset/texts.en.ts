@@ -1,7 +1,7 @@
-import type { Texts } from '../../i18n/catalogue.ts'
-import type { reset as pt } from './texts.pt.ts'
+import type { Translations } from '../../i18n/catalogue.ts'
+import type { passwordResetTexts as pt } from './texts.pt.ts'
 
-export const reset: Texts<typeof pt> = {
+export const passwordResetTexts: Translations<typeof pt> = {
   'forgotten.title': 'Forgot your password?',
   'forgotten.text': 'Type the email that you sign in with. We’ll send you a link to choose a new password.',
   'forgotten.ask': 'Ask whoever runs this site for a link to choose a new password.',

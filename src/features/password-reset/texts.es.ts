@@ -1,7 +1,7 @@
-import type { Texts } from '../../i18n/catalogue.ts'
-import type { reset as pt } from './texts.pt.ts'
+import type { Translations } from '../../i18n/catalogue.ts'
+import type { passwordResetTexts as pt } from './texts.pt.ts'
 
-export const reset: Texts<typeof pt> = {
+export const passwordResetTexts: Translations<typeof pt> = {
   'forgotten.title': '¿Has olvidado la contraseña?',
   'forgotten.text': 'Escribe el correo con el que entras aquí. Te enviamos un enlace para elegir una contraseña nueva.',
   'forgotten.ask': 'Pide a quien gestiona este sitio un enlace para elegir una contraseña nueva.',

@@ -1,4 +1,4 @@
-export const reset = {
+export const passwordResetTexts = {
   'forgotten.title': 'Esqueceu-se da palavra-passe?',
   'forgotten.text':
     'Escreva o e-mail com que entra aqui. Enviamos-lhe uma ligação para escolher uma palavra-passe nova.',

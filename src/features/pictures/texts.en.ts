@@ -1,7 +1,7 @@
-import type { Texts } from '../../i18n/catalogue.ts'
-import type { pictures as pt } from './texts.pt.ts'
+import type { Translations } from '../../i18n/catalogue.ts'
+import type { pictureTexts as pt } from './texts.pt.ts'
 
-export const pictures: Texts<typeof pt> = {
+export const pictureTexts: Translations<typeof pt> = {
   'pictures.title': 'Pictures of “{type}”',
   'pictures.link': 'Pictures',
   'pictures.add': 'Add a picture',

@@ -1,4 +1,4 @@
-export const pictures = {
+export const pictureTexts = {
   'pictures.title': 'Fotografias de «{type}»',
   'pictures.link': 'Fotografias',
   'pictures.add': 'Adicionar uma fotografia',

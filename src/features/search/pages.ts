@@ -1,32 +1,32 @@
 import type { FastifyInstance } from 'fastify'
-import { baseOf, nameOfList } from '../../http/auth/list-access.ts'
+import { listBasePath, listDisplayName } from '../../http/auth/list-access.ts'
 import { getAccount } from '../../http/auth/require-login.ts'
-import { languageOf } from '../../http/request/language.ts'
-import { queryOf, searchForm } from '../../http/request/search-form.ts'
+import { getRequestLanguage } from '../../http/request/language.ts'
+import { getSearchText, searchForm } from '../../http/request/search-form.ts'
 import { respond } from '../../http/response/respond.ts'
-import { amountBeside, ONE } from '../../lists/items/quantity.ts'
-import type { Search } from '../../lists/search/service.ts'
+import { formatAmountLabel, QUANTITY_SCALE } from '../../lists/items/quantity.ts'
+import type { SearchService } from '../../lists/search/service.ts'
 import type { RawForm } from '../../shared/form-schema.ts'
 
 /** What is on any of an account's lists. */
-export function searchPage(app: FastifyInstance, { search }: { search: Search }): void {
+export function registerSearchRoute(app: FastifyInstance, { searchService }: { searchService: SearchService }): void {
   app.get<{ Querystring: RawForm }>('/procurar', async (request, reply) => {
-    const query = queryOf(request.query)
-    const { found, more } = await search.find(request.db, getAccount(request).id, query)
-    const shown = found.map(one => ({
-      ...one,
-      amount: amountBeside(one.thousandths, one.unit, languageOf(request)),
-      isDone: one.doneAt !== null,
-      base: baseOf(one.list.id),
-      listName: nameOfList(request, { ...one.list, isFirst: one.list.id === 'first' })
+    const query = getSearchText(request.query)
+    const { found, more } = await searchService.find(request.db, getAccount(request).id, query)
+    const results = found.map(item => ({
+      ...item,
+      amount: formatAmountLabel(item.thousandths, item.unit, getRequestLanguage(request)),
+      isDone: item.doneAt !== null,
+      base: listBasePath(item.list.id),
+      listName: listDisplayName(request, { ...item.list, isFirst: item.list.id === 'first' })
     }))
     return respond(request, reply, {
       json: () => ({
         more,
-        items: shown.map(({ id, type, thousandths, unit, shop, note, isDone, list }) => ({
+        items: results.map(({ id, type, thousandths, unit, shop, note, isDone, list }) => ({
           id,
           name: type,
-          quantity: thousandths / ONE,
+          quantity: thousandths / QUANTITY_SCALE,
           unit,
           shop,
           note,
@@ -34,7 +34,7 @@ export function searchPage(app: FastifyInstance, { search }: { search: Search })
           list: { id: list.id, name: list.name }
         }))
       }),
-      page: () => reply.page('items/search', { search: searchForm.fields, query, found: shown, more })
+      page: () => reply.page('items/search', { search: searchForm.fields, query, found: results, more })
     })
   })
 }

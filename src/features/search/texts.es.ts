@@ -1,7 +1,7 @@
-import type { Texts } from '../../i18n/catalogue.ts'
-import type { search as pt } from './texts.pt.ts'
+import type { Translations } from '../../i18n/catalogue.ts'
+import type { searchTexts as pt } from './texts.pt.ts'
 
-export const search: Texts<typeof pt> = {
+export const searchTexts: Translations<typeof pt> = {
   'search.title': 'Buscar en las listas',
   'search.label': 'Artículo, tienda o nota',
   'search.submit': 'Buscar',

@@ -1,4 +1,4 @@
-export const search = {
+export const searchTexts = {
   'search.title': 'Procurar nas listas',
   'search.label': 'Artigo, loja ou nota',
   'search.submit': 'Procurar',

@@ -3,19 +3,19 @@ import Type, { type Static } from 'typebox'
 import type { Config } from '../../config/config.ts'
 import { getCaller } from '../../http/api/bearer.ts'
 import { Problem } from '../../http/api/problem.ts'
-import { keyOf, noQuery, replayed, writeHeaders } from '../../http/api/request.ts'
-import { asChange, listParams } from '../../http/api/resources/item.ts'
-import { listAsJson } from '../../http/api/resources/list.ts'
-import { answers, OF_WRITES, ref } from '../../http/api/response-schemas.ts'
-import { logSecurity } from '../../http/logging/security-log.ts'
-import { siteAddress } from '../../http/request/public-url.ts'
-import { refusal } from '../../http/response/error-map.ts'
+import { emptyQuerySchema, getIdempotencyKey, markIfReplayed, writeHeadersSchema } from '../../http/api/request.ts'
+import { listParamsSchema, toChangeJson } from '../../http/api/resources/item.ts'
+import { toListJson } from '../../http/api/resources/list.ts'
+import { responseSchemas, schemaRef, WRITE_ERROR_STATUSES } from '../../http/api/response-schemas.ts'
+import { logSecurityEvent } from '../../http/logging/security-log.ts'
+import { getPublicUrl } from '../../http/request/public-url.ts'
+import { problemForReason } from '../../http/response/error-map.ts'
 import { parseId } from '../../lists/ids.ts'
-import type { Lists } from '../../lists/service.ts'
-import { GUEST_DAYS, INVITED_DAYS, type NewInvitation } from '../../lists/sharing/invitations.ts'
-import type { Sharing } from '../../lists/sharing/service.ts'
+import type { ListService } from '../../lists/service.ts'
+import { DEFAULT_INVITATION_DAYS, GUEST_LINK_DAYS, type NewInvitation } from '../../lists/sharing/invitations.ts'
+import type { SharingService } from '../../lists/sharing/service.ts'
 
-const role = (description: string) => Type.String({ enum: ['writer', 'reader'], description })
+const roleSchema = (description: string) => Type.String({ enum: ['writer', 'reader'], description })
 
 const memberSchema = Type.Object(
   {
@@ -26,12 +26,12 @@ const memberSchema = Type.Object(
   { $id: 'Member', description: 'Somebody who uses a list.', examples: [{ id: '3', name: 'Rui', role: 'writer' }] }
 )
 const membersSchema = Type.Object(
-  { members: Type.Array(ref('Member'), { description: 'The owner first, the others as they came.' }) },
+  { members: Type.Array(schemaRef('Member'), { description: 'The owner first, the others as they came.' }) },
   { $id: 'Members', description: 'Who uses a list.' }
 )
 const newInvitationSchema = Type.Object(
   {
-    role: Type.Optional(role('What the invited may do; by default `writer`.')),
+    role: Type.Optional(roleSchema('What the invited may do; by default `writer`.')),
     days: Type.Optional(Type.Integer({ minimum: 1, maximum: 365, description: 'How long it is valid; by default 7.' })),
     isReusable: Type.Optional(Type.Boolean({ description: 'Whether several people may accept it.' }))
   },
@@ -100,14 +100,14 @@ const guestLinkSchema = Type.Object(
 
 const tokenParams = Type.Object({ token: Type.String({ description: 'The end of an invitation’s link.' }) })
 const memberParams = Type.Object({
-  ...listParams.properties,
+  ...listParamsSchema.properties,
   member: Type.String({ description: 'The id of a member.', examples: ['3'] })
 })
 
 /** Who uses a list, for programs. */
-export function sharingApi(
+export function registerSharingApiRoutes(
   api: FastifyInstance,
-  { config, lists, sharing }: { config: Config; lists: Lists; sharing: Sharing }
+  { config, listService, sharingService }: { config: Config; listService: ListService; sharingService: SharingService }
 ): void {
   for (const schema of [
     ...[memberSchema, membersSchema, newInvitationSchema, invitationSchema],
@@ -115,14 +115,14 @@ export function sharingApi(
   ]) {
     api.addSchema(schema)
   }
-  const about = { tags: ['members'], querystring: noQuery }
+  const baseSchema = { tags: ['members'], querystring: emptyQuerySchema }
 
-  const make = async (request: FastifyRequest, wanted: NewInvitation) => {
-    const made = await sharing.invite(request.db, request.list, wanted, keyOf(request))
-    if (!('token' in made)) throw refusal(made.status)
-    logSecurity(request, wanted.isGuest ? 'guest.linked' : 'invitation.made', { role: wanted.role })
-    const { id, token, expiresAt } = made
-    const url = `${siteAddress(config, request)}/${wanted.isGuest ? 'p' : 'convite'}/${token}`
+  const createLink = async (request: FastifyRequest, invitation: NewInvitation) => {
+    const created = await sharingService.invite(request.db, request.list, invitation, getIdempotencyKey(request))
+    if (!('token' in created)) throw problemForReason(created.status)
+    logSecurityEvent(request, invitation.isGuest ? 'guest.linked' : 'invitation.made', { role: invitation.role })
+    const { id, token, expiresAt } = created
+    const url = `${getPublicUrl(config, request)}/${invitation.isGuest ? 'p' : 'convite'}/${token}`
     return { id, url, expiresAt: new Date(expiresAt).toISOString() }
   }
 
@@ -130,31 +130,35 @@ export function sharingApi(
     '/lists/:list/members',
     {
       schema: {
-        ...about,
+        ...baseSchema,
         operationId: 'listMembers',
         summary: 'Who uses a list',
-        params: listParams,
-        response: answers({ description: 'The members.', body: ref('Members') }, 404)
+        params: listParamsSchema,
+        response: responseSchemas({ description: 'The members.', body: schemaRef('Members') }, 404)
       }
     },
     async ({ db, list }) => {
-      const people = await sharing.people(db, list)
-      if (!people) throw new Problem('not_found')
-      return { members: people.map(one => ({ ...one, id: String(one.id) })) }
+      const members = await sharingService.findMembers(db, list)
+      if (!members) throw new Problem('not_found')
+      return { members: members.map(member => ({ ...member, id: String(member.id) })) }
     }
   )
 
   api.delete(
     '/lists/:list/members/:member',
     {
-      config: { needs: 'reader' },
+      config: { requiredRole: 'reader' },
       schema: {
-        ...about,
+        ...baseSchema,
         operationId: 'removeMember',
         summary: 'Take somebody off a list, or leave it',
         params: memberParams,
-        headers: writeHeaders,
-        response: answers({ description: 'They no longer see the list.', body: ref('Change') }, ...OF_WRITES, 404)
+        headers: writeHeadersSchema,
+        response: responseSchemas(
+          { description: 'They no longer see the list.', body: schemaRef('Change') },
+          ...WRITE_ERROR_STATUSES,
+          404
+        )
       }
     },
     async (request, reply) => {
@@ -162,53 +166,61 @@ export function sharingApi(
       const member = parseId((request.params as Static<typeof memberParams>).member)
       if (member === undefined) throw new Problem('not_found')
       if (list.role !== 'owner' && member !== list.actorId) throw new Problem('not_allowed')
-      const outcome = await sharing.setRole(db, list, member, null, keyOf(request))
-      if (!('listId' in outcome)) throw refusal(outcome.status)
-      logSecurity(request, 'member.changed', { list: outcome.listId, member, role: 'none' })
-      return replayed(reply, outcome.status).send(asChange(outcome))
+      const outcome = await sharingService.setRole(db, list, member, null, getIdempotencyKey(request))
+      if (!('listId' in outcome)) throw problemForReason(outcome.status)
+      logSecurityEvent(request, 'member.changed', { list: outcome.listId, member, role: 'none' })
+      return markIfReplayed(reply, outcome.status).send(toChangeJson(outcome))
     }
   )
 
   api.post<{ Body: Static<typeof newInvitationSchema> }>(
     '/lists/:list/invitations',
     {
-      config: { needs: 'owner' },
+      config: { requiredRole: 'owner' },
       schema: {
-        ...about,
+        ...baseSchema,
         operationId: 'inviteMember',
         summary: 'Make a link that invites to a list',
-        params: listParams,
-        headers: writeHeaders,
-        body: ref('NewInvitation'),
-        response: answers({ status: 201, description: 'The link.', body: ref('Invitation') }, ...OF_WRITES, 404)
+        params: listParamsSchema,
+        headers: writeHeadersSchema,
+        body: schemaRef('NewInvitation'),
+        response: responseSchemas(
+          { status: 201, description: 'The link.', body: schemaRef('Invitation') },
+          ...WRITE_ERROR_STATUSES,
+          404
+        )
       }
     },
     async (request, reply) => {
-      const { role = 'writer', days = INVITED_DAYS, isReusable = false } = request.body
+      const { role = 'writer', days = DEFAULT_INVITATION_DAYS, isReusable = false } = request.body
       return reply
         .status(201)
-        .send(await make(request, { role: role === 'reader' ? role : 'writer', days, isReusable }))
+        .send(await createLink(request, { role: role === 'reader' ? role : 'writer', days, isReusable }))
     }
   )
 
   api.post<{ Body: Static<typeof newGuestLinkSchema> }>(
     '/lists/:list/guest-links',
     {
-      config: { needs: 'owner' },
+      config: { requiredRole: 'owner' },
       schema: {
-        ...about,
+        ...baseSchema,
         operationId: 'makeGuestLink',
         summary: 'Make a link that shows a list without an account',
-        params: listParams,
-        headers: writeHeaders,
-        body: ref('NewGuestLink'),
-        response: answers({ status: 201, description: 'The link.', body: ref('GuestLink') }, ...OF_WRITES, 404)
+        params: listParamsSchema,
+        headers: writeHeadersSchema,
+        body: schemaRef('NewGuestLink'),
+        response: responseSchemas(
+          { status: 201, description: 'The link.', body: schemaRef('GuestLink') },
+          ...WRITE_ERROR_STATUSES,
+          404
+        )
       }
     },
     async (request, reply) => {
-      const { may = 'read', days = GUEST_DAYS } = request.body
+      const { may = 'read', days = GUEST_LINK_DAYS } = request.body
       const role = may === 'write' ? 'writer' : 'reader'
-      return reply.status(201).send(await make(request, { role, days, isReusable: true, isGuest: true }))
+      return reply.status(201).send(await createLink(request, { role, days, isReusable: true, isGuest: true }))
     }
   )
 
@@ -216,23 +228,26 @@ export function sharingApi(
     '/invitations/:token/accept',
     {
       schema: {
-        ...about,
+        ...baseSchema,
         operationId: 'acceptInvitation',
         summary: 'Join the list of an invitation',
         params: tokenParams,
-        headers: writeHeaders,
-        response: answers({ description: 'The list.', body: ref('List') }, ...OF_WRITES, 404)
+        headers: writeHeadersSchema,
+        response: responseSchemas({ description: 'The list.', body: schemaRef('List') }, ...WRITE_ERROR_STATUSES, 404)
       }
     },
     async (request, reply) => {
       const { token } = request.params as Static<typeof tokenParams>
       const { id: accountId } = getCaller(request).account
-      const outcome = await sharing.accept(request.db, accountId, token, keyOf(request))
-      if (!('listId' in outcome)) throw refusal(outcome.status)
-      if (outcome.status === 'done') logSecurity(request, 'invitation.accepted', { list: outcome.listId })
-      const joined = await lists.find(request.db, await sharing.accessTo(request.db, accountId, outcome.listId))
+      const outcome = await sharingService.accept(request.db, accountId, token, getIdempotencyKey(request))
+      if (!('listId' in outcome)) throw problemForReason(outcome.status)
+      if (outcome.status === 'done') logSecurityEvent(request, 'invitation.accepted', { list: outcome.listId })
+      const joined = await listService.find(
+        request.db,
+        await sharingService.resolveAccess(request.db, accountId, outcome.listId)
+      )
       if (!joined) throw new Problem('not_found')
-      return reply.send(listAsJson(joined))
+      return reply.send(toListJson(joined))
     }
   )
 }

@@ -1,97 +1,103 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { renderSVG } from 'uqr'
 import type { Config } from '../../config/config.ts'
-import { nameOfList } from '../../http/auth/list-access.ts'
+import { listDisplayName } from '../../http/auth/list-access.ts'
 import { getAccount } from '../../http/auth/require-login.ts'
-import { logSecurity } from '../../http/logging/security-log.ts'
-import { fieldsOf } from '../../http/request/body-parser.ts'
-import { siteAddress } from '../../http/request/public-url.ts'
-import { pageKey, refuseButton, refuseForm } from '../../http/response/form-actions.ts'
-import { nothingWrong, respond, type Wrong } from '../../http/response/respond.ts'
+import { logSecurityEvent } from '../../http/logging/security-log.ts'
+import { getFormBody } from '../../http/request/body-parser.ts'
+import { getPublicUrl } from '../../http/request/public-url.ts'
+import { formIdempotencyKey, rejectAction, rejectForm } from '../../http/response/form-actions.ts'
+import { type FormErrors, NO_ERRORS, respond } from '../../http/response/respond.ts'
 import { parseId } from '../../lists/ids.ts'
-import type { Lists } from '../../lists/service.ts'
-import type { Sharing } from '../../lists/sharing/service.ts'
-import { newKey } from '../../shared/crypto.ts'
-import { badRequest, notFound } from '../../shared/errors.ts'
-import { typed } from '../../shared/form-schema.ts'
-import { hasControl } from '../../shared/text.ts'
-import { GUEST_TERMS, inviteForm, isMemberRole, sharingButtons, TERMS } from './forms.ts'
+import type { ListService } from '../../lists/service.ts'
+import type { SharingService } from '../../lists/sharing/service.ts'
+import { generateUniqueKey } from '../../shared/crypto.ts'
+import { badRequestError, notFoundError } from '../../shared/errors.ts'
+import { rawValue } from '../../shared/form-schema.ts'
+import { hasControlCharacters } from '../../shared/text.ts'
+import { GUEST_LINK_EXPIRY_DAYS, INVITATION_EXPIRY_DAYS, inviteForm, isMemberRole, sharingActionForm } from './forms.ts'
 
-interface Parts {
+interface SharingRoutesDeps {
   config: Config
-  lists: Lists
-  sharing: Sharing
+  listService: ListService
+  sharingService: SharingService
 }
 
 /** Who uses a list: the owner invites, changes what somebody may do, and hands the list over; everybody else may leave. */
-export function sharingPage(pages: FastifyInstance, { config, lists, sharing }: Parts): void {
-  const page = `${pages.prefix}/`
+export function registerSharingRoutes(
+  scope: FastifyInstance,
+  { config, listService, sharingService }: SharingRoutesDeps
+): void {
+  const page = `${scope.prefix}/`
 
-  const read = async (request: FastifyRequest) => {
+  const loadSharing = async (request: FastifyRequest) => {
     const { db, list } = request
-    const info = await lists.find(db, list)
-    if (!info) throw notFound()
+    const info = await listService.find(db, list)
+    if (!info) throw notFoundError()
     const isOwner = list.role === 'owner'
     return {
       base: list.base,
-      name: nameOfList(request, info),
+      name: listDisplayName(request, info),
       role: list.role,
-      people: (await sharing.people(db, list)) ?? [],
-      invitations: isOwner ? await sharing.invitations(db, list) : []
+      people: (await sharingService.findMembers(db, list)) ?? [],
+      invitations: isOwner ? await sharingService.listValidLinks(db, list) : []
     }
   }
 
-  const show = async (request: FastifyRequest, reply: FastifyReply, wrong: Wrong) =>
+  const renderPage = async (request: FastifyRequest, reply: FastifyReply, formErrors: FormErrors) =>
     reply.page('sharing/sharing', {
-      ...(await read(request)),
+      ...(await loadSharing(request)),
       me: getAccount(request).id,
-      terms: TERMS,
-      guestTerms: GUEST_TERMS,
-      operation: newKey(),
-      ...wrong
+      terms: INVITATION_EXPIRY_DAYS,
+      guestTerms: GUEST_LINK_EXPIRY_DAYS,
+      operation: generateUniqueKey(),
+      ...formErrors
     })
 
-  pages.get('/partilhar', (request, reply) =>
-    respond(request, reply, { json: () => read(request), page: () => show(request, reply, nothingWrong) })
+  scope.get('/partilhar', (request, reply) =>
+    respond(request, reply, { json: () => loadSharing(request), page: () => renderPage(request, reply, NO_ERRORS) })
   )
 
-  const forOwner = { compress: false, config: { form: sharingButtons, page, needs: 'owner' } } as const
+  const ownerOptions = { compress: false, config: { form: sharingActionForm, page, requiredRole: 'owner' } } as const
 
-  pages.post(
+  scope.post(
     '/partilhar',
-    { ...forOwner, config: { form: inviteForm, page, needs: 'owner' } },
+    { ...ownerOptions, config: { form: inviteForm, page, requiredRole: 'owner' } },
     async (request, reply) => {
-      const fields = fieldsOf(request)
-      const role = typed(fields, 'role') || 'writer'
-      const isGuest = typed(fields, 'guest') === '1'
-      const terms: readonly number[] = isGuest ? GUEST_TERMS : TERMS
-      const days = Number(typed(fields, 'days') || terms[0])
-      if (!isMemberRole(role) || !terms.includes(days)) throw badRequest()
-      const wanted = { role, days, isReusable: typed(fields, 'many') === '1', isGuest }
+      const fields = getFormBody(request)
+      const role = rawValue(fields, 'role') || 'writer'
+      const isGuest = rawValue(fields, 'guest') === '1'
+      const allowedDays: readonly number[] = isGuest ? GUEST_LINK_EXPIRY_DAYS : INVITATION_EXPIRY_DAYS
+      const days = Number(rawValue(fields, 'days') || allowedDays[0])
+      if (!isMemberRole(role) || !allowedDays.includes(days)) throw badRequestError()
+      const invitation = { role, days, isReusable: rawValue(fields, 'many') === '1', isGuest }
       const { db, list } = request
-      const made = await sharing.invite(db, list, wanted, typed(fields, 'operation') || undefined)
-      if (!('token' in made)) {
+      const created = await sharingService.invite(db, list, invitation, rawValue(fields, 'operation') || undefined)
+      if (!('token' in created)) {
         const field = isGuest ? 'guest' : 'invite'
-        return refuseForm(request, reply, made.status, { field, page: wrong => show(request, reply, wrong) })
+        return rejectForm(request, reply, created.status, {
+          field,
+          page: formErrors => renderPage(request, reply, formErrors)
+        })
       }
-      logSecurity(request, isGuest ? 'guest.linked' : 'invitation.made', { role })
-      const url = `${siteAddress(config, request)}/${isGuest ? 'p' : 'convite'}/${made.token}`
-      const { name, base } = await read(request)
+      logSecurityEvent(request, isGuest ? 'guest.linked' : 'invitation.made', { role })
+      const url = `${getPublicUrl(config, request)}/${isGuest ? 'p' : 'convite'}/${created.token}`
+      const { name, base } = await loadSharing(request)
       // The only page that shows the link: no redirect, which would have to carry it along.
       return respond(request, reply, {
-        json: () => ({ id: made.id, url }),
-        page: () => reply.page('sharing/invitation', { name, base, url, code: codeOf(url), ...wanted })
+        json: () => ({ id: created.id, url }),
+        page: () => reply.page('sharing/invitation', { name, base, url, code: renderQrCode(url), ...invitation })
       })
     }
   )
 
-  pages.post('/partilhar/revogar', forOwner, async (request, reply) => {
+  scope.post('/partilhar/revogar', ownerOptions, async (request, reply) => {
     const { db, list } = request
-    const id = typed(fieldsOf(request), 'id')
+    const id = rawValue(getFormBody(request), 'id')
     // PostgreSQL refuses a query with a NUL.
-    const revoked = !hasControl(id) && (await sharing.revoke(db, list, id))
+    const revoked = !hasControlCharacters(id) && (await sharingService.revoke(db, list, id))
     return respond(request, reply, {
-      goTo: `${list.base}/partilhar`,
+      redirectTo: `${list.base}/partilhar`,
       flash: revoked
         ? { kind: 'success', key: 'flash.invitationRevoked' }
         : { kind: 'info', key: 'flash.invitationGone' },
@@ -99,26 +105,27 @@ export function sharingPage(pages: FastifyInstance, { config, lists, sharing }: 
     })
   })
 
-  pages.post('/partilhar/papel', forOwner, async (request, reply) => {
+  scope.post('/partilhar/papel', ownerOptions, async (request, reply) => {
     const { db, list } = request
-    const fields = fieldsOf(request)
+    const fields = getFormBody(request)
     const id = parseId(fields.id)
-    const role = typed(fields, 'role')
-    if (id === undefined || !(isMemberRole(role) || role === 'owner' || role === 'none')) throw badRequest()
-    const name = (await sharing.people(db, list))?.find(one => one.id === id)?.name ?? ''
-    const key = pageKey(fields, 'role', id, role)
-    const countLinks = async () => (await sharing.invitations(db, list)).length
+    const role = rawValue(fields, 'role')
+    if (id === undefined || !(isMemberRole(role) || role === 'owner' || role === 'none')) throw badRequestError()
+    const name = (await sharingService.findMembers(db, list))?.find(member => member.id === id)?.name ?? ''
+    const key = formIdempotencyKey(fields, 'role', id, role)
+    const countLinks = async () => (await sharingService.listValidLinks(db, list)).length
     const linksBefore = role === 'owner' ? 0 : await countLinks()
     const result =
       role === 'owner'
-        ? await sharing.handOver(db, list, id, { key })
-        : await sharing.setRole(db, list, id, role === 'none' ? null : role, key)
-    if (!('listId' in result)) return refuseButton(request, reply, result.status, { goTo: `${list.base}/partilhar` })
-    logSecurity(request, 'member.changed', { list: result.listId, member: id, role })
+        ? await sharingService.handOver(db, list, id, { key })
+        : await sharingService.setRole(db, list, id, role === 'none' ? null : role, key)
+    if (!('listId' in result))
+      return rejectAction(request, reply, result.status, { redirectTo: `${list.base}/partilhar` })
+    logSecurityEvent(request, 'member.changed', { list: result.listId, member: id, role })
     const cancelled = linksBefore > 0 ? linksBefore - (await countLinks()) : 0
     return respond(request, reply, {
       // What was the owner's first list is one of somebody else's now.
-      goTo: role === 'owner' ? `/listas/${result.listId}/partilhar` : `${list.base}/partilhar`,
+      redirectTo: role === 'owner' ? `/listas/${result.listId}/partilhar` : `${list.base}/partilhar`,
       flash: {
         ...{ kind: 'success', key: `flash.member.${role}`, params: { name } },
         ...(cancelled > 0 && { also: [{ key: 'flash.linksCancelled', params: { count: cancelled } }] })
@@ -127,20 +134,26 @@ export function sharingPage(pages: FastifyInstance, { config, lists, sharing }: 
     })
   })
 
-  pages.post(
+  scope.post(
     '/partilhar/sair',
-    { ...forOwner, config: { form: sharingButtons, page, needs: 'reader' } },
+    { ...ownerOptions, config: { form: sharingActionForm, page, requiredRole: 'reader' } },
     async (request, reply) => {
       const { db, list } = request
-      const me = getAccount(request).id
-      const { name } = await read(request)
-      const result = await sharing.setRole(db, list, me, null, pageKey(fieldsOf(request), 'leave'))
+      const accountId = getAccount(request).id
+      const { name } = await loadSharing(request)
+      const result = await sharingService.setRole(
+        db,
+        list,
+        accountId,
+        null,
+        formIdempotencyKey(getFormBody(request), 'leave')
+      )
       if (!('listId' in result)) {
-        return refuseButton(request, reply, result.status, { goTo: `${list.base}/partilhar` })
+        return rejectAction(request, reply, result.status, { redirectTo: `${list.base}/partilhar` })
       }
-      logSecurity(request, 'member.changed', { list: result.listId, member: me, role: 'none' })
+      logSecurityEvent(request, 'member.changed', { list: result.listId, member: accountId, role: 'none' })
       return respond(request, reply, {
-        goTo: '/listas/',
+        redirectTo: '/listas/',
         flash: { kind: 'success', key: 'flash.leftList', params: { name } },
         json: { status: result.status }
       })
@@ -149,5 +162,5 @@ export function sharingPage(pages: FastifyInstance, { config, lists, sharing }: 
 }
 
 /** The link as a QR code; undefined where the link is only a path. */
-const codeOf = (url: string): string | undefined =>
+const renderQrCode = (url: string): string | undefined =>
   url.startsWith('/') ? undefined : renderSVG(url, { border: 2, pixelSize: 4 })

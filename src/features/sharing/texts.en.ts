@@ -1,7 +1,7 @@
-import type { Texts } from '../../i18n/catalogue.ts'
-import type { sharing as pt } from './texts.pt.ts'
+import type { Translations } from '../../i18n/catalogue.ts'
+import type { sharingTexts as pt } from './texts.pt.ts'
 
-export const sharing: Texts<typeof pt> = {
+export const sharingTexts: Translations<typeof pt> = {
   'sharing.title': 'Share “{name}”',
   'sharing.invite': 'Invite somebody',
   'sharing.invite.hint': 'Create a link and send it. Whoever opens it joins this list.',

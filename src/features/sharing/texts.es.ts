@@ -1,7 +1,7 @@
-import type { Texts } from '../../i18n/catalogue.ts'
-import type { sharing as pt } from './texts.pt.ts'
+import type { Translations } from '../../i18n/catalogue.ts'
+import type { sharingTexts as pt } from './texts.pt.ts'
 
-export const sharing: Texts<typeof pt> = {
+export const sharingTexts: Translations<typeof pt> = {
   'sharing.title': 'Compartir «{name}»',
   'sharing.invite': 'Invitar a alguien',
   'sharing.invite.hint': 'Crea un enlace y envíalo. Quien lo abra entra en esta lista.',

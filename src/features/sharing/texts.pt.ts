@@ -1,4 +1,4 @@
-export const sharing = {
+export const sharingTexts = {
   'sharing.title': 'Partilhar «{name}»',
   'sharing.invite': 'Convidar alguém',
   'sharing.invite.hint': 'Crie uma ligação e envie-a. Quem a abrir entra nesta lista.',

@@ -1,7 +1,7 @@
 import Type from 'typebox'
-import { ref } from '../../http/api/response-schemas.ts'
-import { MAX_ORDERED } from '../../lists/shops/shop-order.ts'
-import { MAX_TEXT } from '../../shared/text.ts'
+import { schemaRef } from '../../http/api/response-schemas.ts'
+import { MAX_ORDERED_NAMES } from '../../lists/shops/shop-order.ts'
+import { MAX_TEXT_LENGTH } from '../../shared/text.ts'
 
 const itemIds = (description: string) => Type.Array(Type.String(), { description })
 
@@ -16,10 +16,10 @@ const shopSchema = Type.Object(
     examples: [{ name: 'Mercado', items: ['0f8fad5b-d9cb-469f-a165-70867728950e', '17'] }]
   }
 )
-const walkSchema = Type.Object(
+const listByShopSchema = Type.Object(
   {
     version: Type.Integer({ description: 'The version of the list that this is of.' }),
-    shops: Type.Array(ref('Shop'), {
+    shops: Type.Array(schemaRef('Shop'), {
       description: 'In the order in which the account goes to them. What may be bought in several shops is in each.'
     }),
     done: itemIds('The ids of what is ticked off, the latest first.')
@@ -29,22 +29,26 @@ const walkSchema = Type.Object(
 
 const version = Type.Integer({ description: 'The number of the order: what its ETag says. 0 before it was ever set.' })
 const shopNames = (description: string) =>
-  Type.Array(Type.String({ maxLength: MAX_TEXT }), { maxItems: MAX_ORDERED, uniqueItems: true, description })
+  Type.Array(Type.String({ maxLength: MAX_TEXT_LENGTH }), {
+    maxItems: MAX_ORDERED_NAMES,
+    uniqueItems: true,
+    description
+  })
 const itemNames = (description: string) =>
-  Type.Array(Type.String({ minLength: 1, maxLength: MAX_TEXT }), {
-    maxItems: MAX_ORDERED,
+  Type.Array(Type.String({ minLength: 1, maxLength: MAX_TEXT_LENGTH }), {
+    maxItems: MAX_ORDERED_NAMES,
     uniqueItems: true,
     description
   })
 
-const AS_MANY = `As many as can be set: ${MAX_ORDERED}, if one request has room for them. Those that are left out come after these.`
+const TRUNCATION_NOTE = `As many as can be set: ${MAX_ORDERED_NAMES}, if one request has room for them. Those that are left out come after these.`
 
 const shopOrderSchema = Type.Object(
   {
     version,
     shops: Type.Array(Type.String(), {
-      maxItems: MAX_ORDERED,
-      description: `Their names: those that the order has, then the others by name. Empty: what may be bought anywhere. ${AS_MANY}`
+      maxItems: MAX_ORDERED_NAMES,
+      description: `Their names: those that the order has, then the others by name. Empty: what may be bought anywhere. ${TRUNCATION_NOTE}`
     }),
     learns: Type.Boolean({ description: 'Whether orders are learned from that in which things are ticked off.' })
   },
@@ -54,7 +58,7 @@ const shopOrderSchema = Type.Object(
     examples: [{ version: 4, shops: ['Padaria', 'Lidl', ''], learns: true }]
   }
 )
-export const shopsInOrderSchema = Type.Object(
+export const setShopOrderBodySchema = Type.Object(
   {
     shops: shopNames(
       'Their names, those with items and others. A shop that is not named comes after these, by its name.'
@@ -72,8 +76,8 @@ const itemOrderSchema = Type.Object(
     version,
     shop: Type.String({ description: 'The shop, as its name was first written.' }),
     items: Type.Array(Type.String(), {
-      maxItems: MAX_ORDERED,
-      description: `Names of items: those that the order has, whether or not they are on a list, then what is to buy there by name. ${AS_MANY}`
+      maxItems: MAX_ORDERED_NAMES,
+      description: `Names of items: those that the order has, whether or not they are on a list, then what is to buy there by name. ${TRUNCATION_NOTE}`
     })
   },
   {
@@ -82,7 +86,7 @@ const itemOrderSchema = Type.Object(
     examples: [{ version: 2, shop: 'Lidl', items: ['Alface', 'Leite'] }]
   }
 )
-export const itemsInOrderSchema = Type.Object(
+export const setItemOrderBodySchema = Type.Object(
   { items: itemNames('Names of items, on a list or not. What is not named comes after these.') },
   {
     $id: 'ItemsInOrder',
@@ -99,11 +103,11 @@ const orderSetSchema = Type.Object(
     examples: [{ version: 5, order: ['Padaria', 'Lidl', ''] }]
   }
 )
-export const shopQuery = Type.Object(
+export const shopQuerySchema = Type.Object(
   {
     shop: Type.String({
       minLength: 1,
-      maxLength: MAX_TEXT,
+      maxLength: MAX_TEXT_LENGTH,
       description: 'The name of the shop, capitals and accents aside.'
     })
   },
@@ -113,10 +117,10 @@ export const shopQuery = Type.Object(
 /** The named schemas of the OpenAPI document. */
 export const shopSchemas = [
   shopSchema,
-  walkSchema,
+  listByShopSchema,
   shopOrderSchema,
-  shopsInOrderSchema,
+  setShopOrderBodySchema,
   itemOrderSchema,
-  itemsInOrderSchema,
+  setItemOrderBodySchema,
   orderSetSchema
 ]

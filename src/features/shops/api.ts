@@ -1,101 +1,114 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { Static } from 'typebox'
 import { getCaller } from '../../http/api/bearer.ts'
-import { invalid, Problem } from '../../http/api/problem.ts'
-import { etagOf, keyOf, mustMatchHeaders, noQuery, replayed, seenBy } from '../../http/api/request.ts'
-import { itemIdOf, listParams } from '../../http/api/resources/item.ts'
-import { answers, OF_WRITES, ref } from '../../http/api/response-schemas.ts'
-import { refusal } from '../../http/response/error-map.ts'
-import type { Carts } from '../../lists/items/service.ts'
+import { invalidFieldsProblem, Problem } from '../../http/api/problem.ts'
+import {
+  emptyQuerySchema,
+  formatVersionEtag,
+  getIdempotencyKey,
+  markIfReplayed,
+  parseIfMatch,
+  requiredIfMatchHeadersSchema
+} from '../../http/api/request.ts'
+import { getPublicItemId, listParamsSchema } from '../../http/api/resources/item.ts'
+import { responseSchemas, schemaRef, WRITE_ERROR_STATUSES } from '../../http/api/response-schemas.ts'
+import { problemForReason } from '../../http/response/error-map.ts'
+import type { ItemService } from '../../lists/items/service.ts'
 import { groupByShop } from '../../lists/shops/groups.ts'
-import type { Shops } from '../../lists/shops/service.ts'
-import { readName, readNames, settable } from './api-names.ts'
-import { type itemsInOrderSchema, shopQuery, shopSchemas, type shopsInOrderSchema } from './api-schema.ts'
+import type { ShopService } from '../../lists/shops/service.ts'
+import { filterSettableNames, validateOrderName, validateOrderNames } from './api-names.ts'
+import { type setItemOrderBodySchema, type setShopOrderBodySchema, shopQuerySchema, shopSchemas } from './api-schema.ts'
 
-function shopIn(request: FastifyRequest): string {
-  const { value, error } = readName((request.query as Static<typeof shopQuery>).shop, true)
-  if (error) throw invalid({ field: 'shop', in: 'query', error })
+function parseShopParam(request: FastifyRequest): string {
+  const { value, error } = validateOrderName((request.query as Static<typeof shopQuerySchema>).shop, true)
+  if (error) throw invalidFieldsProblem({ field: 'shop', in: 'query', error })
   return value
 }
 
 /** The order of an account's shops, and of the items in each. It belongs to no list and has no history. */
-function ordersApi(api: FastifyInstance, shops: Shops): void {
-  const about = { tags: ['shops'] }
-  const setting = {
-    ...about,
+function registerOrderRoutes(api: FastifyInstance, shopService: ShopService): void {
+  const baseSchema = { tags: ['shops'] }
+  const putSchema = {
+    ...baseSchema,
     description:
       'It is no change of a list and has no undo. The keys of its latest five requests are remembered; a later one is held back by its If-Match.',
-    headers: mustMatchHeaders,
-    response: answers(
-      { description: 'The order, as it was set.', body: ref('OrderSet'), hasEtag: true },
-      ...OF_WRITES,
+    headers: requiredIfMatchHeadersSchema,
+    response: responseSchemas(
+      { description: 'The order, as it was set.', body: schemaRef('OrderSet'), hasEtag: true },
+      ...WRITE_ERROR_STATUSES,
       412,
       428
     )
   }
-  const accountOf = (request: FastifyRequest) => getCaller(request).account.id
+  const getAccountId = (request: FastifyRequest) => getCaller(request).account.id
 
-  const shopOrder = async (request: FastifyRequest) => {
-    const { version, shops: names, learns } = await shops.all(request.db, accountOf(request))
-    return { version, shops: settable(names, true), learns }
+  const loadShopOrder = async (request: FastifyRequest) => {
+    const { version, shops: names, learns } = await shopService.getOverview(request.db, getAccountId(request))
+    return { version, shops: filterSettableNames(names, true), learns }
   }
-  const itemOrder = async (request: FastifyRequest, shop: string) => {
-    const found = await shops.one(request.db, accountOf(request), shop)
-    return found && { version: found.version, shop: found.shop, items: settable(found.names, false) }
+  const loadItemOrder = async (request: FastifyRequest, shop: string) => {
+    const found = await shopService.findShop(request.db, getAccountId(request), shop)
+    return found && { version: found.version, shop: found.shop, items: filterSettableNames(found.names, false) }
   }
 
   /** @param now reads the present order, for the answer to a stale If-Match */
-  const set = async (
+  const setOrder = async (
     request: FastifyRequest,
     reply: FastifyReply,
-    { shop, names, now }: { shop: string; names: string[]; now: () => Promise<{ version: number }> }
+    { shop, names, loadCurrent }: { shop: string; names: string[]; loadCurrent: () => Promise<{ version: number }> }
   ): Promise<FastifyReply> => {
-    const asked = { shop, names }
-    const outcome = await shops.setOrder(request.db, accountOf(request), asked, keyOf(request), seenBy(request))
+    const newOrder = { shop, names }
+    const outcome = await shopService.setOrder(
+      request.db,
+      getAccountId(request),
+      newOrder,
+      getIdempotencyKey(request),
+      parseIfMatch(request)
+    )
     if (outcome.status === 'stale') {
-      request.db.lookAfresh()
-      const current = await now()
-      reply.header('etag', etagOf(current.version))
-      throw refusal('stale', current)
+      request.db.requireFreshRead()
+      const current = await loadCurrent()
+      reply.header('etag', formatVersionEtag(current.version))
+      throw problemForReason('stale', current)
     }
-    if (!('version' in outcome)) throw refusal(outcome.status)
+    if (!('version' in outcome)) throw problemForReason(outcome.status)
     const { status, version } = outcome
-    return replayed(reply.header('etag', etagOf(version)), status).send({ version, order: names })
+    return markIfReplayed(reply.header('etag', formatVersionEtag(version)), status).send({ version, order: names })
   }
 
   api.get(
     '/shops',
     {
       schema: {
-        ...about,
+        ...baseSchema,
         operationId: 'getShopOrder',
         summary: 'Shops, in the order in which one goes to them',
-        querystring: noQuery,
-        response: answers({ description: 'The order.', body: ref('ShopOrder'), hasEtag: true })
+        querystring: emptyQuerySchema,
+        response: responseSchemas({ description: 'The order.', body: schemaRef('ShopOrder'), hasEtag: true })
       }
     },
     async (request, reply) => {
-      const order = await shopOrder(request)
-      return reply.header('etag', etagOf(order.version)).send(order)
+      const order = await loadShopOrder(request)
+      return reply.header('etag', formatVersionEtag(order.version)).send(order)
     }
   )
 
-  api.put<{ Body: Static<typeof shopsInOrderSchema> }>(
+  api.put<{ Body: Static<typeof setShopOrderBodySchema> }>(
     '/shops',
     {
       schema: {
-        ...setting,
+        ...putSchema,
         operationId: 'setShopOrder',
         summary: 'Set the order of shops',
-        querystring: noQuery,
-        body: ref('ShopsInOrder')
+        querystring: emptyQuerySchema,
+        body: schemaRef('ShopsInOrder')
       }
     },
     (request, reply) =>
-      set(request, reply, {
+      setOrder(request, reply, {
         shop: '',
-        names: readNames('shops', request.body.shops),
-        now: () => shopOrder(request)
+        names: validateOrderNames('shops', request.body.shops),
+        loadCurrent: () => loadShopOrder(request)
       })
   )
 
@@ -103,45 +116,48 @@ function ordersApi(api: FastifyInstance, shops: Shops): void {
     '/shops/items',
     {
       schema: {
-        ...about,
+        ...baseSchema,
         operationId: 'getItemOrder',
         summary: 'What is bought in a shop, in the order in which one goes through it',
-        querystring: shopQuery,
-        response: answers({ description: 'The order.', body: ref('ItemOrder'), hasEtag: true }, 404)
+        querystring: shopQuerySchema,
+        response: responseSchemas({ description: 'The order.', body: schemaRef('ItemOrder'), hasEtag: true }, 404)
       }
     },
     async (request, reply) => {
-      const order = await itemOrder(request, shopIn(request))
+      const order = await loadItemOrder(request, parseShopParam(request))
       if (!order) throw new Problem('not_found')
-      return reply.header('etag', etagOf(order.version)).send(order)
+      return reply.header('etag', formatVersionEtag(order.version)).send(order)
     }
   )
 
-  api.put<{ Body: Static<typeof itemsInOrderSchema> }>(
+  api.put<{ Body: Static<typeof setItemOrderBodySchema> }>(
     '/shops/items',
     {
       schema: {
-        ...setting,
+        ...putSchema,
         operationId: 'setItemOrder',
         summary: 'Set the order of what is bought in a shop',
-        querystring: shopQuery,
-        body: ref('ItemsInOrder')
+        querystring: shopQuerySchema,
+        body: schemaRef('ItemsInOrder')
       }
     },
     (request, reply) => {
-      const shop = shopIn(request)
-      return set(request, reply, {
+      const shop = parseShopParam(request)
+      return setOrder(request, reply, {
         shop,
-        names: readNames('items', request.body.items),
-        now: async () => (await itemOrder(request, shop)) ?? { version: 0, shop, items: [] }
+        names: validateOrderNames('items', request.body.items),
+        loadCurrent: async () => (await loadItemOrder(request, shop)) ?? { version: 0, shop, items: [] }
       })
     }
   )
 }
 
-export function shopsApi(api: FastifyInstance, { carts, shops }: { carts: Carts; shops: Shops }): void {
+export function registerShopApiRoutes(
+  api: FastifyInstance,
+  { itemService, shopService }: { itemService: ItemService; shopService: ShopService }
+): void {
   for (const schema of shopSchemas) api.addSchema(schema)
-  ordersApi(api, shops)
+  registerOrderRoutes(api, shopService)
   api.get(
     '/lists/:list/shops',
     {
@@ -149,20 +165,20 @@ export function shopsApi(api: FastifyInstance, { carts, shops }: { carts: Carts;
         operationId: 'listShops',
         tags: ['lists'],
         summary: 'A list by shop, in the order in which one walks',
-        params: listParams,
-        querystring: noQuery,
-        response: answers({ description: 'The shops.', body: ref('Walk') }, 404)
+        params: listParamsSchema,
+        querystring: emptyQuerySchema,
+        response: responseSchemas({ description: 'The shops.', body: schemaRef('Walk') }, 404)
       }
     },
     async request => {
-      const found = await carts.view(request.db, request.list)
-      if (!found) throw new Problem('not_found')
-      const open = found.items.filter(({ doneAt }) => doneAt === null)
-      const shops = groupByShop(open, found.ordering)
+      const view = await itemService.findListView(request.db, request.list)
+      if (!view) throw new Problem('not_found')
+      const open = view.items.filter(({ doneAt }) => doneAt === null)
+      const groups = groupByShop(open, view.ordering)
       return {
-        version: found.list.version,
-        shops: shops.map(({ shop, items }) => ({ name: shop, items: items.map(itemIdOf) })),
-        done: found.items.filter(({ doneAt }) => doneAt !== null).map(itemIdOf)
+        version: view.list.version,
+        shops: groups.map(({ shop, items }) => ({ name: shop, items: items.map(getPublicItemId) })),
+        done: view.items.filter(({ doneAt }) => doneAt !== null).map(getPublicItemId)
       }
     }
   )

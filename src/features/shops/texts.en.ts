@@ -1,7 +1,7 @@
-import type { Texts } from '../../i18n/catalogue.ts'
-import type { shops as pt } from './texts.pt.ts'
+import type { Translations } from '../../i18n/catalogue.ts'
+import type { shopTexts as pt } from './texts.pt.ts'
 
-export const shops: Texts<typeof pt> = {
+export const shopTexts: Translations<typeof pt> = {
   'shops.title': 'Shops',
   'shops.lead': 'Shops appear on the list in this order.',
   'shops.names': 'Shops in order',

@@ -1,4 +1,4 @@
-export const shops = {
+export const shopTexts = {
   'shops.title': 'Lojas',
   'shops.lead': 'As lojas aparecem na lista por esta ordem.',
   'shops.names': 'Lojas por ordem',

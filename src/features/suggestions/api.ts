@@ -1,12 +1,12 @@
 import type { FastifyInstance } from 'fastify'
 import Type, { type Static } from 'typebox'
 import { getCaller } from '../../http/api/bearer.ts'
-import { answers, ref } from '../../http/api/response-schemas.ts'
-import { ONE } from '../../lists/items/quantity.ts'
-import type { Suggestions } from '../../lists/suggestions/service.ts'
-import { MAX_TEXT } from '../../shared/text.ts'
+import { responseSchemas, schemaRef } from '../../http/api/response-schemas.ts'
+import { QUANTITY_SCALE } from '../../lists/items/quantity.ts'
+import type { SuggestionService } from '../../lists/suggestions/service.ts'
+import { MAX_TEXT_LENGTH } from '../../shared/text.ts'
 
-const MOST = 50
+const MAX_SUGGESTIONS = 50
 
 const suggestionSchema = Type.Object(
   {
@@ -23,45 +23,50 @@ const suggestionSchema = Type.Object(
   }
 )
 const suggestionsSchema = Type.Object(
-  { suggestions: Type.Array(ref('Suggestion'), { description: 'The likeliest first.' }) },
+  { suggestions: Type.Array(schemaRef('Suggestion'), { description: 'The likeliest first.' }) },
   { $id: 'Suggestions', description: 'What may be meant.' }
 )
-const query = Type.Object(
+const querySchema = Type.Object(
   {
     q: Type.Optional(
       Type.String({
-        maxLength: MAX_TEXT,
+        maxLength: MAX_TEXT_LENGTH,
         default: '',
         description:
           'The beginning of a name, or of a word in it; accents and case do not matter. Of nothing: what is bought most.'
       })
     ),
-    limit: Type.Optional(Type.Integer({ minimum: 1, maximum: MOST, default: 8, description: 'How many at most.' }))
+    limit: Type.Optional(
+      Type.Integer({ minimum: 1, maximum: MAX_SUGGESTIONS, default: 8, description: 'How many at most.' })
+    )
   },
   { additionalProperties: false }
 )
 
-export function suggestionsApi(api: FastifyInstance, { suggestions }: { suggestions: Suggestions }): void {
+export function registerSuggestionApiRoute(
+  api: FastifyInstance,
+  { suggestionService }: { suggestionService: SuggestionService }
+): void {
   api.addSchema(suggestionSchema)
   api.addSchema(suggestionsSchema)
-  api.get<{ Querystring: Static<typeof query> }>(
+  api.get<{ Querystring: Static<typeof querySchema> }>(
     '/suggestions',
     {
       schema: {
         operationId: 'listSuggestions',
         tags: ['suggestions'],
         summary: 'Complete a name',
-        querystring: query,
-        response: answers({ description: 'Suggestions.', body: ref('Suggestions') })
+        querystring: querySchema,
+        response: responseSchemas({ description: 'Suggestions.', body: schemaRef('Suggestions') })
       }
     },
     async request => {
       const { q = '', limit } = request.query
-      const found = await suggestions.suggest(request.db, getCaller(request).account.id, q, limit)
+      const found = await suggestionService.suggest(request.db, getCaller(request).account.id, q, limit)
       return {
         suggestions: found.map(({ name, thousandths, unit, shop, boughtAt }) => ({
           name,
-          quantity: thousandths / ONE,
+          quantity: thousandths / QUANTITY_SCALE,
           unit,
           shop,
           boughtAt: new Date(boughtAt).toISOString()

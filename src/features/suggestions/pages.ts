@@ -1,47 +1,53 @@
 import type { FastifyInstance } from 'fastify'
 import { getAccount } from '../../http/auth/require-login.ts'
-import { fieldsOf } from '../../http/request/body-parser.ts'
-import { languageOf } from '../../http/request/language.ts'
-import { queryOf } from '../../http/request/search-form.ts'
+import { getFormBody } from '../../http/request/body-parser.ts'
+import { getRequestLanguage } from '../../http/request/language.ts'
+import { getSearchText } from '../../http/request/search-form.ts'
 import { respond } from '../../http/response/respond.ts'
-import { formatAmount, ONE } from '../../lists/items/quantity.ts'
-import { forgetNameForm, parseMoment } from '../../lists/suggestions/schema.ts'
+import { formatAmount, QUANTITY_SCALE } from '../../lists/items/quantity.ts'
+import { parseTimestamp, removeSuggestionForm } from '../../lists/suggestions/schema.ts'
 import type { Suggestion } from '../../lists/suggestions/service.ts'
-import { badRequest } from '../../shared/errors.ts'
-import { type RawForm, typed } from '../../shared/form-schema.ts'
-import { isFarLonger, MAX_TEXT } from '../../shared/text.ts'
-import { type Forgetful, forgetNames } from './remove-names.ts'
+import { badRequestError } from '../../shared/errors.ts'
+import { type RawForm, rawValue } from '../../shared/form-schema.ts'
+import { isFarLongerThan, MAX_TEXT_LENGTH } from '../../shared/text.ts'
+import { type NameRemovalDeps, removeSuggestedNames } from './remove-names.ts'
 
-const ADDRESS = '/sugestoes'
+const SUGGESTIONS_PATH = '/sugestoes'
 /** Browsers are sent on to the regulars of their first list. */
-const PAGE = '/carrinho/habituais'
+const USUAL_ITEMS_PATH = '/carrinho/habituais'
 
 /** Suggestions as JSON for the list's script, and the route by which a program forgets one name. */
-export function suggestionsPage(app: FastifyInstance, parts: Forgetful): void {
-  app.get<{ Querystring: RawForm }>(ADDRESS, (request, reply) => {
-    const query = queryOf(request.query)
-    const lang = languageOf(request)
+export function registerSuggestionRoutes(app: FastifyInstance, deps: NameRemovalDeps): void {
+  app.get<{ Querystring: RawForm }>(SUGGESTIONS_PATH, (request, reply) => {
+    const query = getSearchText(request.query)
+    const lang = getRequestLanguage(request)
     return respond(request, reply, {
       json: async () => {
-        const found = await parts.suggestions.suggest(request.db, getAccount(request).id, query)
-        return { suggestions: found.map(one => asJson(one, formatAmount(one.thousandths, one.unit, lang))) }
+        const found = await deps.suggestionService.suggest(request.db, getAccount(request).id, query)
+        return {
+          suggestions: found.map(suggestion =>
+            toSuggestionJson(suggestion, formatAmount(suggestion.thousandths, suggestion.unit, lang))
+          )
+        }
       },
-      page: async () => reply.redirect(query === '' ? PAGE : `${PAGE}?q=${encodeURIComponent(query)}`, 302)
+      page: async () =>
+        reply.redirect(query === '' ? USUAL_ITEMS_PATH : `${USUAL_ITEMS_PATH}?q=${encodeURIComponent(query)}`, 302)
     })
   })
 
   app.post(
-    `${ADDRESS}/esquecer`,
-    { compress: false, config: { form: forgetNameForm, page: PAGE } },
+    `${SUGGESTIONS_PATH}/esquecer`,
+    { compress: false, config: { form: removeSuggestionForm, page: USUAL_ITEMS_PATH } },
     async (request, reply) => {
-      const fields = fieldsOf(request)
-      const name = typed(fields, 'name')
-      if (isFarLonger(name, MAX_TEXT)) throw badRequest('bad_field')
-      const seen = parseMoment(fields.seen)
+      const fields = getFormBody(request)
+      const name = rawValue(fields, 'name')
+      if (isFarLongerThan(name, MAX_TEXT_LENGTH)) throw badRequestError('bad_field')
+      const seenAt = parseTimestamp(fields.seen)
       const forgotten =
-        seen !== undefined && (await forgetNames(parts, request.db, getAccount(request).id, [name], seen)) > 0
+        seenAt !== undefined &&
+        (await removeSuggestedNames(deps, request.db, getAccount(request).id, [name], seenAt)) > 0
       return respond(request, reply, {
-        goTo: PAGE,
+        redirectTo: USUAL_ITEMS_PATH,
         flash: forgotten
           ? { kind: 'success', key: 'flash.forgotten', params: { name } }
           : { kind: 'info', key: 'flash.notForgotten' },
@@ -51,9 +57,9 @@ export function suggestionsPage(app: FastifyInstance, parts: Forgetful): void {
   )
 }
 
-const asJson = ({ name, shop, unit, thousandths, boughtAt }: Suggestion, amount: string) => ({
+const toSuggestionJson = ({ name, shop, unit, thousandths, boughtAt }: Suggestion, amount: string) => ({
   name,
-  quantity: thousandths / ONE,
+  quantity: thousandths / QUANTITY_SCALE,
   unit,
   shop,
   amount,

@@ -1,31 +1,34 @@
-import type { Shops } from '../../lists/shops/service.ts'
-import { isSameName, type Suggestions } from '../../lists/suggestions/service.ts'
+import type { ShopService } from '../../lists/shops/service.ts'
+import { isSameFoldedName, type SuggestionService } from '../../lists/suggestions/service.ts'
 import type { DbSession } from '../../store/db-session.ts'
 
-export interface Forgetful {
-  suggestions: Suggestions
-  shops: Pick<Shops, 'forgetName'>
+export interface NameRemovalDeps {
+  suggestionService: SuggestionService
+  shopService: Pick<ShopService, 'removeNameFromAllOrders'>
 }
 
 /**
  * Removes names from the suggestions and from the shops' orders, unless they were bought again after `seen`. Returns how
  * many were removed.
  */
-export async function forgetNames(
-  { suggestions, shops }: Forgetful,
+export async function removeSuggestedNames(
+  { suggestionService, shopService }: NameRemovalDeps,
   db: DbSession,
   accountId: number,
   names: readonly string[],
-  seen: number
+  seenAt: number
 ): Promise<number> {
-  const gone: string[] = []
+  const removedNames: string[] = []
   let count = 0
   for (const name of names) {
-    const wasThere = await suggestions.forget(db, accountId, name, seen)
-    if (wasThere) count += 1
+    const wasRemoved = await suggestionService.remove(db, accountId, name, seenAt)
+    if (wasRemoved) count += 1
     // A first try may have failed between the two steps, so a name that is already gone is taken out of the orders, too.
-    if (wasThere || !(await suggestions.knows(db, accountId, name))) gone.push(name)
+    if (wasRemoved || !(await suggestionService.has(db, accountId, name))) removedNames.push(name)
   }
-  if (gone.length > 0) await shops.forgetName(db, accountId, other => gone.some(name => isSameName(other, name)))
+  if (removedNames.length > 0)
+    await shopService.removeNameFromAllOrders(db, accountId, other =>
+      removedNames.some(name => isSameFoldedName(other, name))
+    )
   return count
 }

@@ -1,7 +1,7 @@
-import type { Texts } from '../../i18n/catalogue.ts'
-import type { suggestions as pt } from './texts.pt.ts'
+import type { Translations } from '../../i18n/catalogue.ts'
+import type { suggestionTexts as pt } from './texts.pt.ts'
 
-export const suggestions: Texts<typeof pt> = {
+export const suggestionTexts: Translations<typeof pt> = {
   'suggestions.title': 'Your regulars',
   'suggestions.lead': 'Suggestions from what you’ve bought. Nobody else sees them.',
   'suggestions.names': 'Suggestions',

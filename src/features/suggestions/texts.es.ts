@@ -1,7 +1,7 @@
-import type { Texts } from '../../i18n/catalogue.ts'
-import type { suggestions as pt } from './texts.pt.ts'
+import type { Translations } from '../../i18n/catalogue.ts'
+import type { suggestionTexts as pt } from './texts.pt.ts'
 
-export const suggestions: Texts<typeof pt> = {
+export const suggestionTexts: Translations<typeof pt> = {
   'suggestions.title': 'Lo de siempre',
   'suggestions.lead': 'Sugerencias de lo que has comprado. Nadie más las ve.',
   'suggestions.names': 'Sugerencias',

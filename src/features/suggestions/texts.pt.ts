@@ -1,4 +1,4 @@
-export const suggestions = {
+export const suggestionTexts = {
   'suggestions.title': 'Habituais',
   'suggestions.lead': 'Sugestões do que já comprou. Mais ninguém as vê.',
   'suggestions.names': 'Sugestões',

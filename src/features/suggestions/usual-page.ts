@@ -1,97 +1,106 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
-import { nameOfList } from '../../http/auth/list-access.ts'
-import { fieldsOf } from '../../http/request/body-parser.ts'
-import { languageOf, translateFor } from '../../http/request/language.ts'
-import { queryOf, searchForm } from '../../http/request/search-form.ts'
-import { pageKey, refuseForm } from '../../http/response/form-actions.ts'
-import { nothingWrong, respond, type Wrong } from '../../http/response/respond.ts'
-import { foldName } from '../../lists/items/known-names.ts'
-import { amountBeside } from '../../lists/items/quantity.ts'
-import { type Carts, itemOf } from '../../lists/items/service.ts'
-import { readEntries } from '../../lists/quick-entry/entries.ts'
-import { asEntry } from '../../lists/quick-entry/format.ts'
-import type { Entry } from '../../lists/quick-entry/line.ts'
-import { parseMoment } from '../../lists/suggestions/schema.ts'
-import { newKey } from '../../shared/crypto.ts'
-import { badRequest, notFound } from '../../shared/errors.ts'
+import { listDisplayName } from '../../http/auth/list-access.ts'
+import { getFormBody } from '../../http/request/body-parser.ts'
+import { getRequestLanguage, getRequestTranslator } from '../../http/request/language.ts'
+import { getSearchText, searchForm } from '../../http/request/search-form.ts'
+import { formIdempotencyKey, rejectForm } from '../../http/response/form-actions.ts'
+import { type FormErrors, NO_ERRORS, respond } from '../../http/response/respond.ts'
+import { foldItemName } from '../../lists/items/known-names.ts'
+import { formatAmountLabel } from '../../lists/items/quantity.ts'
+import { type ItemService, toNewItem } from '../../lists/items/service.ts'
+import { parseQuickEntryText } from '../../lists/quick-entry/entries.ts'
+import { formatQuickEntry } from '../../lists/quick-entry/format.ts'
+import type { ParsedLine } from '../../lists/quick-entry/line.ts'
+import { parseTimestamp } from '../../lists/suggestions/schema.ts'
+import { generateUniqueKey } from '../../shared/crypto.ts'
+import { badRequestError, notFoundError } from '../../shared/errors.ts'
 import type { AnyForm, RawForm } from '../../shared/form-schema.ts'
-import { type Forgetful, forgetNames } from './remove-names.ts'
+import { type NameRemovalDeps, removeSuggestedNames } from './remove-names.ts'
 
-const PAGE = '/habituais'
+const USUAL_ITEMS_PATH = '/habituais'
 /** Names on one page; the others are found by writing. */
-const SHOWN = 60
+const PAGE_SIZE = 60
 
 /** Each `entry` is a checkbox with an item as a line of text. `seen` is when the latest of them was bought. */
 const usualForm: AnyForm = { fields: {}, hidden: ['operation', 'seen'], repeated: ['entry'] }
 
-interface Parts extends Forgetful {
-  carts: Carts
+interface UsualItemsDeps extends NameRemovalDeps {
+  itemService: ItemService
 }
 
 /** What an account usually buys, with boxes: one button puts all that are marked on the list. */
-export function usualPage(pages: FastifyInstance, { suggestions, shops, carts }: Parts): void {
-  const show = async (request: FastifyRequest, reply: FastifyReply, query: string, wrong: Wrong) => {
+export function registerUsualItemsRoutes(
+  scope: FastifyInstance,
+  { suggestionService, shopService, itemService }: UsualItemsDeps
+): void {
+  const renderPage = async (request: FastifyRequest, reply: FastifyReply, query: string, formErrors: FormErrors) => {
     const { db, list } = request
-    const view = await carts.view(db, list)
-    if (!view) throw notFound()
-    const lang = languageOf(request)
-    const names = await suggestions.suggest(db, list.actorId, query, SHOWN)
-    const toBuy = new Set(view.items.filter(({ doneAt }) => doneAt === null).map(({ type }) => foldName(type)))
-    const shown = names.map(one => ({
-      ...one,
-      amount: amountBeside(one.thousandths, one.unit, lang),
-      entry: asEntry({ ...one, note: '', done: false }, lang),
-      isThere: toBuy.has(foldName(one.name))
+    const view = await itemService.findListView(db, list)
+    if (!view) throw notFoundError()
+    const lang = getRequestLanguage(request)
+    const names = await suggestionService.suggest(db, list.actorId, query, PAGE_SIZE)
+    const toBuy = new Set(view.items.filter(({ doneAt }) => doneAt === null).map(({ type }) => foldItemName(type)))
+    const rows = names.map(suggestion => ({
+      ...suggestion,
+      amount: formatAmountLabel(suggestion.thousandths, suggestion.unit, lang),
+      entry: formatQuickEntry({ ...suggestion, note: '', done: false }, lang),
+      isOnList: toBuy.has(foldItemName(suggestion.name))
     }))
     return reply.page('items/suggestions', {
       base: list.base,
-      list: nameOfList(request, view.list),
+      list: listDisplayName(request, view.list),
       search: searchForm.fields,
       query,
-      offered: shown.filter(({ isThere }) => !isThere),
-      there: shown.filter(({ isThere }) => isThere),
-      hasMore: names.length === SHOWN,
+      offered: rows.filter(({ isOnList }) => !isOnList),
+      onList: rows.filter(({ isOnList }) => isOnList),
+      hasMore: names.length === PAGE_SIZE,
       seen: Math.max(0, ...names.map(({ boughtAt }) => boughtAt)),
-      operation: newKey(),
-      ...wrong
+      operation: generateUniqueKey(),
+      ...formErrors
     })
   }
 
-  const options = { config: { form: usualForm, page: pages.prefix + PAGE } }
+  const options = { config: { form: usualForm, page: scope.prefix + USUAL_ITEMS_PATH } }
 
   /** Answers with the page where nothing was marked. */
-  const refuseNone = (request: FastifyRequest, reply: FastifyReply) =>
+  const rejectEmptySelection = (request: FastifyRequest, reply: FastifyReply) =>
     respond(request, reply, {
-      ...{ status: 400, error: 'invalid', message: translateFor(request)('move.none') },
-      page: wrong => show(request, reply, '', wrong)
+      ...{ status: 400, error: 'invalid', message: getRequestTranslator(request)('move.none') },
+      page: formErrors => renderPage(request, reply, '', formErrors)
     })
 
-  pages.get<{ Querystring: RawForm }>(PAGE, { config: { needs: 'writer' } }, (request, reply) =>
-    show(request, reply, queryOf(request.query), nothingWrong)
+  scope.get<{ Querystring: RawForm }>(USUAL_ITEMS_PATH, { config: { requiredRole: 'writer' } }, (request, reply) =>
+    renderPage(request, reply, getSearchText(request.query), NO_ERRORS)
   )
 
-  pages.post(PAGE, options, async (request, reply) => {
+  scope.post(USUAL_ITEMS_PATH, options, async (request, reply) => {
     const { db, list } = request
-    const fields = fieldsOf(request)
-    const entries = entriesIn(fields)
-    if (entries.length === 0) return refuseNone(request, reply)
+    const fields = getFormBody(request)
+    const entries = parseSelectedEntries(fields)
+    if (entries.length === 0) return rejectEmptySelection(request, reply)
     // The key includes the items, as somebody may go back to the page and select others.
-    const key = pageKey(fields, 'usual', ...textsIn(fields).map(String))
-    const result = await carts.addWritten(db, list, entries.map(itemOf), { key, merge: true, isWritten: true })
+    const key = formIdempotencyKey(fields, 'usual', ...getEntryValues(fields).map(String))
+    const result = await itemService.addEnteredItems(db, list, entries.map(toNewItem), {
+      key,
+      merge: true,
+      isWritten: true
+    })
     if (result.status === 'again') {
       // Somebody else was the first, or the page was older than the list.
       return respond(request, reply, {
-        goTo: `${list.base}/`,
+        redirectTo: `${list.base}/`,
         flash: { kind: 'info', key: 'flash.usualThere' },
         json: { status: result.status }
       })
     }
     if (!('items' in result)) {
-      return refuseForm(request, reply, result.status, { page: wrong => show(request, reply, '', wrong) })
+      return rejectForm(request, reply, result.status, {
+        page: formErrors => renderPage(request, reply, '', formErrors)
+      })
     }
     const { status, version } = result
     return respond(request, reply, {
-      goTo: `${list.base}/`,
+      redirectTo: `${list.base}/`,
       flash: {
         kind: 'success',
         ...{ key: 'flash.filled', params: { count: result.items.length } },
@@ -101,15 +110,15 @@ export function usualPage(pages: FastifyInstance, { suggestions, shops, carts }:
     })
   })
 
-  pages.post(`${PAGE}/esquecer`, options, async (request, reply) => {
-    const fields = fieldsOf(request)
-    const names = entriesIn(fields).map(({ name }) => name)
-    if (names.length === 0) return refuseNone(request, reply)
+  scope.post(`${USUAL_ITEMS_PATH}/esquecer`, options, async (request, reply) => {
+    const fields = getFormBody(request)
+    const names = parseSelectedEntries(fields).map(({ name }) => name)
+    if (names.length === 0) return rejectEmptySelection(request, reply)
     const { db, list } = request
-    const seen = parseMoment(fields.seen) ?? 0
-    const forgotten = await forgetNames({ suggestions, shops }, db, list.actorId, names, seen)
+    const seenAt = parseTimestamp(fields.seen) ?? 0
+    const forgotten = await removeSuggestedNames({ suggestionService, shopService }, db, list.actorId, names, seenAt)
     return respond(request, reply, {
-      goTo: list.base + PAGE,
+      redirectTo: list.base + USUAL_ITEMS_PATH,
       flash:
         forgotten > 0
           ? { kind: 'success', key: 'flash.forgottenMany', params: { count: forgotten } }
@@ -119,15 +128,15 @@ export function usualPage(pages: FastifyInstance, { suggestions, shops, carts }:
   })
 }
 
-const textsIn = ({ entry = [] }: RawForm): unknown[] => [entry].flat()
+const getEntryValues = ({ entry = [] }: RawForm): unknown[] => [entry].flat()
 
 /** @throws AppError bad_field for values that the page's checkboxes never send */
-function entriesIn(fields: RawForm): Entry[] {
-  const texts = textsIn(fields)
-  if (texts.length > SHOWN) throw badRequest('bad_field')
+function parseSelectedEntries(fields: RawForm): ParsedLine[] {
+  const texts = getEntryValues(fields)
+  if (texts.length > PAGE_SIZE) throw badRequestError('bad_field')
   return texts.flatMap(text => {
-    const read = typeof text === 'string' ? readEntries(text) : undefined
-    if (!read?.ok) throw badRequest('bad_field')
-    return read.entries
+    const parsed = typeof text === 'string' ? parseQuickEntryText(text) : undefined
+    if (!parsed?.ok) throw badRequestError('bad_field')
+    return parsed.entries
   })
 }

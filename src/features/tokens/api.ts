@@ -1,14 +1,14 @@
 import type { FastifyInstance } from 'fastify'
 import Type from 'typebox'
-import { scopes } from '../../accounts/tokens/schema.ts'
+import { TOKEN_SCOPES } from '../../accounts/tokens/schema.ts'
 import { getCaller } from '../../http/api/bearer.ts'
-import { answers, ref } from '../../http/api/response-schemas.ts'
+import { responseSchemas, schemaRef } from '../../http/api/response-schemas.ts'
 
 const accountSchema = Type.Object(
   {
     name: Type.String({ description: 'What the account’s owner is called.' }),
     email: Type.String({ description: 'The account’s email.' }),
-    scope: Type.String({ enum: [...scopes], description: 'What the token may do.' })
+    scope: Type.String({ enum: [...TOKEN_SCOPES], description: 'What the token may do.' })
   },
   {
     $id: 'Account',
@@ -17,7 +17,7 @@ const accountSchema = Type.Object(
   }
 )
 
-export function accountApi(api: FastifyInstance): void {
+export function registerAccountApiRoute(api: FastifyInstance): void {
   api.addSchema(accountSchema)
   api.get(
     '/account',
@@ -27,7 +27,7 @@ export function accountApi(api: FastifyInstance): void {
         tags: ['account'],
         summary: 'Whom the token acts for, and how far',
         querystring: Type.Object({}, { additionalProperties: false }),
-        response: answers({ description: 'The account.', body: ref('Account') })
+        response: responseSchemas({ description: 'The account.', body: schemaRef('Account') })
       }
     },
     async request => {

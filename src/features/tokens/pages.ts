@@ -1,101 +1,114 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
-import type { Accounts } from '../../accounts/service.ts'
-import { isScope, revokeForm, scopes, TERMS, tokenForm } from '../../accounts/tokens/schema.ts'
-import type { Tokens } from '../../accounts/tokens/service.ts'
+import type { AccountService } from '../../accounts/service.ts'
+import {
+  isTokenScope,
+  newTokenForm,
+  revokeTokenForm,
+  TOKEN_LIFETIME_OPTIONS_DAYS,
+  TOKEN_SCOPES
+} from '../../accounts/tokens/schema.ts'
+import type { TokenService } from '../../accounts/tokens/service.ts'
 import type { Config } from '../../config/config.ts'
-import { refusePassword } from '../../http/auth/failed-attempts.ts'
+import { rejectPassword } from '../../http/auth/failed-attempts.ts'
 import { getAccount } from '../../http/auth/require-login.ts'
-import { logSecurity } from '../../http/logging/security-log.ts'
-import { fieldsOf } from '../../http/request/body-parser.ts'
-import { refuseForm } from '../../http/response/form-actions.ts'
-import { nothingWrong, respond, type Wrong } from '../../http/response/respond.ts'
-import { newKey } from '../../shared/crypto.ts'
-import { typed } from '../../shared/form-schema.ts'
+import { logSecurityEvent } from '../../http/logging/security-log.ts'
+import { getFormBody } from '../../http/request/body-parser.ts'
+import { rejectForm } from '../../http/response/form-actions.ts'
+import { type FormErrors, NO_ERRORS, respond } from '../../http/response/respond.ts'
+import { generateUniqueKey } from '../../shared/crypto.ts'
+import { rawValue } from '../../shared/form-schema.ts'
 
-const PAGE = '/conta/tokens'
+const TOKENS_PATH = '/conta/tokens'
 
-interface Parts {
+interface TokenRoutesDeps {
   config: Config
-  tokens: Tokens
-  accounts: Accounts
+  tokenService: TokenService
+  accountService: AccountService
 }
 
-export function tokensPage(app: FastifyInstance, { config, tokens, accounts }: Parts): void {
-  const show = async (
+export function registerTokenRoutes(
+  app: FastifyInstance,
+  { config, tokenService, accountService }: TokenRoutesDeps
+): void {
+  const renderPage = async (
     request: FastifyRequest,
     reply: FastifyReply,
     form: Record<string, string> = {},
-    wrong: Wrong = nothingWrong
+    formErrors: FormErrors = NO_ERRORS
   ) =>
     reply.page('account/tokens', {
-      rows: await tokens.list(request.db, getAccount(request).id),
-      lacksPassword: !(await accounts.hasPassword(request.db, getAccount(request).id)),
-      fields: tokenForm.fields,
-      scopes,
-      terms: TERMS,
-      form: { name: '', scope: 'read', days: '365', ...form, operation: form.operation || newKey() },
-      ...wrong
+      rows: await tokenService.list(request.db, getAccount(request).id),
+      lacksPassword: !(await accountService.hasPassword(request.db, getAccount(request).id)),
+      fields: newTokenForm.fields,
+      scopes: TOKEN_SCOPES,
+      terms: TOKEN_LIFETIME_OPTIONS_DAYS,
+      form: { name: '', scope: 'read', days: '365', ...form, operation: form.operation || generateUniqueKey() },
+      ...formErrors
     })
 
-  const list = async (request: FastifyRequest) => {
-    const rows = await tokens.list(request.db, getAccount(request).id)
+  const listTokens = async (request: FastifyRequest) => {
+    const rows = await tokenService.list(request.db, getAccount(request).id)
     return { tokens: rows.map(({ accountId: _, ...token }) => token) }
   }
 
-  app.get(PAGE, (request, reply) =>
-    respond(request, reply, { json: () => list(request), page: () => show(request, reply) })
+  app.get(TOKENS_PATH, (request, reply) =>
+    respond(request, reply, { json: () => listTokens(request), page: () => renderPage(request, reply) })
   )
 
-  app.post(PAGE, { config: { form: tokenForm, page: PAGE } }, async (request, reply) => {
-    const fields = fieldsOf(request)
+  app.post(TOKENS_PATH, { config: { form: newTokenForm, page: TOKENS_PATH } }, async (request, reply) => {
+    const fields = getFormBody(request)
     const { db } = request
     const account = getAccount(request)
-    const form = { ...tokenForm.typed(fields), operation: typed(fields, 'operation') }
-    const page = (wrong: Wrong) => show(request, reply, form, wrong)
+    const form = { ...newTokenForm.rawValues(fields), operation: rawValue(fields, 'operation') }
+    const page = (formErrors: FormErrors) => renderPage(request, reply, form, formErrors)
 
-    const checked = tokenForm.check(fields)
+    const checked = newTokenForm.check(fields)
     if (!checked.ok) return respond(request, reply, { status: 400, error: 'invalid', errors: checked.errors, page })
     const { current, name, scope, days } = checked.value
-    if (!isScope(scope)) throw new Error('a scope was not checked')
-    const confirmed = await accounts.confirm(db, account.id, current)
-    if (confirmed !== 'right') return refusePassword(request, reply, confirmed, { error: 'account', page })
+    if (!isTokenScope(scope)) throw new Error('a scope was not checked')
+    const confirmed = await accountService.confirmPassword(db, account.id, current)
+    if (confirmed !== 'right') return rejectPassword(request, reply, confirmed, { error: 'account', page })
 
-    const made = await tokens.make(
+    const created = await tokenService.create(
       db,
       account.id,
       { name, scope, days },
-      { operation: form.operation || newKey(), secrets: config.sessionSecrets }
+      { operation: form.operation || generateUniqueKey(), secrets: config.sessionSecrets }
     )
-    if (made === 'full') return refuseForm(request, reply, 'tooManyTokens', { page })
-    if (made === 'used') {
+    if (created === 'full') return rejectForm(request, reply, 'tooManyTokens', { page })
+    if (created === 'used') {
       form.operation = ''
-      return refuseForm(request, reply, 'reused', { page, key: 'tokens.again' })
+      return rejectForm(request, reply, 'reused', { page, key: 'tokens.again' })
     }
     // A password reset during the first check could not revoke this token, which did not exist yet.
-    db.lookAfresh()
-    const reconfirmed = await accounts.confirm(db, account.id, current)
+    db.requireFreshRead()
+    const reconfirmed = await accountService.confirmPassword(db, account.id, current)
     if (reconfirmed !== 'right') {
-      await tokens.revoke(db, account.id, made.id)
+      await tokenService.revoke(db, account.id, created.id)
       form.operation = ''
-      return refusePassword(request, reply, reconfirmed, { error: 'account', page })
+      return rejectPassword(request, reply, reconfirmed, { error: 'account', page })
     }
-    logSecurity(request, 'token.made', { token: made.id, scope })
+    logSecurityEvent(request, 'token.made', { token: created.id, scope })
     // The only page that shows it: no redirect, which would have to carry it along.
     return respond(request, reply, {
-      json: () => made,
-      page: () => reply.page('account/token', { name, token: made.token })
+      json: () => created,
+      page: () => reply.page('account/token', { name, token: created.token })
     })
   })
 
-  app.post('/conta/tokens/revogar', { config: { form: revokeForm, page: PAGE } }, async (request, reply) => {
-    const id = typed(fieldsOf(request), 'id')
-    // Somebody else's, or gone: the same answer, which does not tell which.
-    const revoked = await tokens.revoke(request.db, getAccount(request).id, id)
-    if (revoked) logSecurity(request, 'token.revoked', { token: id })
-    return respond(request, reply, {
-      goTo: PAGE,
-      flash: revoked ? { kind: 'success', key: 'flash.tokenRevoked' } : { kind: 'info', key: 'flash.tokenGone' },
-      json: { revoked }
-    })
-  })
+  app.post(
+    '/conta/tokens/revogar',
+    { config: { form: revokeTokenForm, page: TOKENS_PATH } },
+    async (request, reply) => {
+      const id = rawValue(getFormBody(request), 'id')
+      // Somebody else's, or gone: the same answer, which does not tell which.
+      const revoked = await tokenService.revoke(request.db, getAccount(request).id, id)
+      if (revoked) logSecurityEvent(request, 'token.revoked', { token: id })
+      return respond(request, reply, {
+        redirectTo: TOKENS_PATH,
+        flash: revoked ? { kind: 'success', key: 'flash.tokenRevoked' } : { kind: 'info', key: 'flash.tokenGone' },
+        json: { revoked }
+      })
+    }
+  )
 }

@@ -1,7 +1,7 @@
-import type { Texts } from '../../i18n/catalogue.ts'
-import type { tokens as pt } from './texts.pt.ts'
+import type { Translations } from '../../i18n/catalogue.ts'
+import type { tokenTexts as pt } from './texts.pt.ts'
 
-export const tokens: Texts<typeof pt> = {
+export const tokenTexts: Translations<typeof pt> = {
   'label.tokenScope': 'Permissions',
   'label.tokenDays': 'Expires',
   'field.days': 'Type a whole number of days from 0 to {max}; 0 never expires.',

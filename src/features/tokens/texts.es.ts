@@ -1,7 +1,7 @@
-import type { Texts } from '../../i18n/catalogue.ts'
-import type { tokens as pt } from './texts.pt.ts'
+import type { Translations } from '../../i18n/catalogue.ts'
+import type { tokenTexts as pt } from './texts.pt.ts'
 
-export const tokens: Texts<typeof pt> = {
+export const tokenTexts: Translations<typeof pt> = {
   'label.tokenScope': 'Permisos',
   'label.tokenDays': 'Caducidad',
   'field.days': 'Escribe un número entero de días, de 0 a {max}; 0 es sin caducidad.',

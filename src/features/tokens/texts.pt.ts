@@ -1,4 +1,4 @@
-export const tokens = {
+export const tokenTexts = {
   'label.tokenScope': 'Permissões',
   'label.tokenDays': 'Validade',
   'field.days': 'Escreva um número inteiro de dias, de 0 a {max}; 0 é sem prazo.',

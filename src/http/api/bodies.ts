@@ -1,21 +1,23 @@
 import type { FastifyInstance } from 'fastify'
-import { checkBodyHeaders, decodeBytes, parseQuery, refuseCharset } from '../request/body-parser.ts'
-import { invalid, Problem } from './problem.ts'
+import { assertUtf8Charset, decodeUtf8, parseQuery, registerBodyHeaderChecks } from '../request/body-parser.ts'
+import { invalidFieldsProblem, Problem } from './problem.ts'
 
 /** A route without a body schema takes no body, or `{}`. @throws Problem invalid */
-function refuseMembers(body: unknown): void {
+function assertEmptyBody(body: unknown): void {
   if (typeof body !== 'object' || body === null || Array.isArray(body)) {
     const error = { key: 'problem.field.type', params: { type: 'object' } } as const
-    throw invalid({ field: 'body', in: 'body', pointer: '', error })
+    throw invalidFieldsProblem({ field: 'body', in: 'body', pointer: '', error })
   }
   const names = Object.keys(body)
   if (names.length === 0) return
-  throw invalid(...names.map(field => ({ field, in: 'body', error: { key: 'problem.field.unknown' } }) as const))
+  throw invalidFieldsProblem(
+    ...names.map(field => ({ field, in: 'body', error: { key: 'problem.field.unknown' } }) as const)
+  )
 }
 
 /** JSON in UTF-8, each member of an object once. */
-export function bodies(scope: FastifyInstance): void {
-  checkBodyHeaders(scope)
+export function registerJsonBodyParser(scope: FastifyInstance): void {
+  registerBodyHeaderChecks(scope)
   scope.removeAllContentTypeParsers()
   const parseJson = scope.getDefaultJsonParser('error', 'error')
   scope.addContentTypeParser(
@@ -23,14 +25,18 @@ export function bodies(scope: FastifyInstance): void {
     { parseAs: 'buffer' },
     (request, body, done) => {
       try {
-        refuseCharset(request, body as Buffer)
-        const text = decodeBytes(body as Buffer)
+        assertUtf8Charset(request, body as Buffer)
+        const text = decodeUtf8(body as Buffer)
         // A client that names the type of what it does not send.
         if (text === '') return done(null, undefined)
         parseJson(request, text, (error, value) => {
           if (error) return done(new Problem('bad_json'), undefined)
-          const twice = findDuplicate(text)
-          if (twice) done(invalid({ ...twice, in: 'body', error: { key: 'problem.field.duplicate' } }), undefined)
+          const duplicate = findDuplicateMember(text)
+          if (duplicate)
+            done(
+              invalidFieldsProblem({ ...duplicate, in: 'body', error: { key: 'problem.field.duplicate' } }),
+              undefined
+            )
           else done(null, value)
         })
       } catch (error) {
@@ -40,7 +46,7 @@ export function bodies(scope: FastifyInstance): void {
   )
   scope.addHook('preValidation', async request => {
     request.query = parseQuery(request)
-    if (request.body !== undefined && request.routeOptions.schema?.body === undefined) refuseMembers(request.body)
+    if (request.body !== undefined && request.routeOptions.schema?.body === undefined) assertEmptyBody(request.body)
   })
 }
 
@@ -48,25 +54,26 @@ export function bodies(scope: FastifyInstance): void {
  * The name of a member that an object of a JSON text has twice, with where it is; undefined when there is none. The text
  * has been parsed before: it is JSON. No parser of Node 20 tells, and which of the two was meant cannot be known.
  */
-function findDuplicate(text: string): { field: string; pointer: string } | undefined {
+function findDuplicateMember(text: string): { field: string; pointer: string } | undefined {
   /** The objects and arrays that are open: the names so far, or how many elements. */
-  const open: { names: Set<string> | undefined; at: string | number }[] = []
-  let before = ''
+  const stack: { names: Set<string> | undefined; segment: string | number }[] = []
+  let previousToken = ''
   for (const [token] of text.matchAll(/"(?:[^"\\]|\\.)*"|[{}[\],:]/g)) {
-    const inner = open.at(-1)
-    if (token === '{') open.push({ names: new Set(), at: '' })
-    else if (token === '[') open.push({ names: undefined, at: 0 })
-    else if (token === '}' || token === ']') open.pop()
-    else if (token === ',' && typeof inner?.at === 'number') inner.at++
-    else if (token === ':' && inner?.names) {
-      const field = JSON.parse(before) as string
-      inner.at = field
-      if (inner.names.has(field)) return { field, pointer: open.map(({ at }) => `/${escapePointer(at)}`).join('') }
-      inner.names.add(field)
+    const current = stack.at(-1)
+    if (token === '{') stack.push({ names: new Set(), segment: '' })
+    else if (token === '[') stack.push({ names: undefined, segment: 0 })
+    else if (token === '}' || token === ']') stack.pop()
+    else if (token === ',' && typeof current?.segment === 'number') current.segment++
+    else if (token === ':' && current?.names) {
+      const field = JSON.parse(previousToken) as string
+      current.segment = field
+      if (current.names.has(field))
+        return { field, pointer: stack.map(({ segment }) => `/${escapePointer(segment)}`).join('') }
+      current.names.add(field)
     }
-    before = token
+    previousToken = token
   }
   return undefined
 }
 
-const escapePointer = (at: string | number) => String(at).replaceAll('~', '~0').replaceAll('/', '~1')
+const escapePointer = (segment: string | number) => String(segment).replaceAll('~', '~0').replaceAll('/', '~1')

@@ -1,7 +1,7 @@
 import swagger from '@fastify/swagger'
 import type { FastifyInstance } from 'fastify'
 
-const ABOUT = `Lists, items and what happened to them, as on the pages.
+const API_DESCRIPTION = `Lists, items and what happened to them, as on the pages.
 
 **Tokens.** \`Authorization: Bearer carrinho_…\`, made on the account page or by \`carrinho token add\`. Scope \`read\` may
 GET, scope \`write\` everything. No cookie is set or read.
@@ -20,7 +20,7 @@ The writes of an account are limited in the same way, over all its tokens and se
 **Problems** are RFC 9457, in the language of \`Accept-Language\`, with a \`code\` for programs.`
 
 /** The OpenAPI document, made of the schemas of the routes that follow. Returns it, once the application is ready. */
-export async function document(scope: FastifyInstance): Promise<() => object> {
+export async function registerOpenApi(scope: FastifyInstance): Promise<() => object> {
   await scope.register(swagger, {
     openapi: {
       openapi: '3.1.0',
@@ -28,7 +28,7 @@ export async function document(scope: FastifyInstance): Promise<() => object> {
         title: 'carrinho',
         version: '1',
         summary: 'Shopping lists',
-        description: ABOUT,
+        description: API_DESCRIPTION,
         license: { name: 'MIT', identifier: 'MIT' }
       },
       servers: [{ url: '/', description: 'Where this document is.' }],
@@ -53,10 +53,10 @@ export async function document(scope: FastifyInstance): Promise<() => object> {
     hideUntagged: true,
     refResolver: { buildLocalReference: (json, _base, _fragment, i) => String(json.$id ?? `schema-${i}`) }
   })
-  let text: string | undefined
+  let cachedJson: string | undefined
   scope.get('/openapi.json', (_request, reply) => {
-    text ??= JSON.stringify(scope.swagger())
-    return reply.type('application/json; charset=utf-8').header('cache-control', 'public, no-cache').send(text)
+    cachedJson ??= JSON.stringify(scope.swagger())
+    return reply.type('application/json; charset=utf-8').header('cache-control', 'public, no-cache').send(cachedJson)
   })
   return () => scope.swagger()
 }

@@ -1,12 +1,18 @@
 import type { FastifyRequest } from 'fastify'
 import Type, { type Static } from 'typebox'
-import { type Language, type MessageKey, negotiateLanguage, type Params, translator } from '../../i18n/index.ts'
+import {
+  getTranslatorForLanguage,
+  type Language,
+  type MessageKey,
+  type MessageParams,
+  negotiateLanguage
+} from '../../i18n/index.ts'
 import { AppError } from '../../shared/errors.ts'
 import type { FieldError } from '../../shared/field-error.ts'
 import { toAppError } from '../response/error-handler.ts'
 
 /** What can go wrong, and the status that it is answered with. The texts are `problem.<code>` and `problem.<code>.text`. */
-export const problemStatus = {
+export const PROBLEM_STATUSES = {
   bad_request: 400,
   bad_json: 400,
   not_utf8: 400,
@@ -62,9 +68,9 @@ export const problemStatus = {
   database_elsewhere: 504
 } as const
 
-export type ProblemCode = keyof typeof problemStatus
+export type ProblemCode = keyof typeof PROBLEM_STATUSES
 
-const fieldProblem = Type.Object({
+const fieldProblemSchema = Type.Object({
   field: Type.String({ description: 'The name of the field, parameter or header.' }),
   in: Type.String({ enum: ['body', 'query', 'path', 'header'], description: 'Where it is.' }),
   pointer: Type.Optional(Type.String({ description: 'In a body: where, as an RFC 6901 pointer.' })),
@@ -81,12 +87,12 @@ export const problemSchema = Type.Object(
     status: Type.Integer({ description: 'The status of the answer.' }),
     detail: Type.String({ description: 'What can be done about it, for people.' }),
     code: Type.String({
-      enum: Object.keys(problemStatus),
+      enum: Object.keys(PROBLEM_STATUSES),
       description: 'The kind of problem, for programs. There may be more one day.'
     }),
     requestId: Type.String({ description: 'What the log of the service knows the request by.' }),
     errors: Type.Optional(
-      Type.Array(fieldProblem, {
+      Type.Array(fieldProblemSchema, {
         description:
           'Of `invalid`, of a picture that is not taken, of an id that is in a request twice, and of `not_found` where a body names what is not there: each of these.'
       })
@@ -113,7 +119,7 @@ export const problemSchema = Type.Object(
 )
 type ProblemBody = Static<typeof problemSchema>
 
-export interface WrongField {
+export interface InvalidField {
   field: string
   in: 'body' | 'query' | 'path' | 'header'
   /** Of a body's field; by default of one on top. */
@@ -121,11 +127,11 @@ export interface WrongField {
   error: FieldError
 }
 
-interface Rest {
-  params?: Params
+interface ProblemOptions {
+  params?: MessageParams
   /** What can be done about it, where that is not what the kind of problem says. */
   text?: MessageKey
-  fields?: readonly WrongField[]
+  fields?: readonly InvalidField[]
   current?: object
   headers?: Record<string, string>
   cause?: unknown
@@ -135,20 +141,20 @@ interface Rest {
 export class Problem extends Error {
   readonly code: ProblemCode
   readonly statusCode: number
-  readonly rest: Rest
+  readonly options: ProblemOptions
 
-  constructor(code: ProblemCode, rest: Rest = {}) {
-    super(code, { cause: rest.cause })
+  constructor(code: ProblemCode, options: ProblemOptions = {}) {
+    super(code, { cause: options.cause })
     this.name = 'Problem'
     this.code = code
-    this.statusCode = problemStatus[code]
-    this.rest = rest
+    this.statusCode = PROBLEM_STATUSES[code]
+    this.options = options
   }
 }
 
-export const invalid = (...fields: WrongField[]) => new Problem('invalid', { fields })
+export const invalidFieldsProblem = (...fields: InvalidField[]) => new Problem('invalid', { fields })
 
-const isCode = (code: string): code is ProblemCode => Object.hasOwn(problemStatus, code)
+const isProblemCode = (code: string): code is ProblemCode => Object.hasOwn(PROBLEM_STATUSES, code)
 
 /** Whatever went wrong, as a problem. */
 export function toProblem(raw: unknown): Problem {
@@ -156,45 +162,47 @@ export function toProblem(raw: unknown): Problem {
   const { code: fastifyCode } = raw as { code?: unknown }
   if (fastifyCode === 'FST_ERR_CTP_INVALID_JSON_BODY') return new Problem('bad_json')
   const error = toAppError(raw)
-  const code = isCode(error.code) ? error.code : 'bad_request'
-  const { retryAfterSeconds: wait } = error
-  const isOurs = error.statusCode < 500
-  return new Problem(isOurs || isCode(error.code) ? code : 'internal', {
+  const code = isProblemCode(error.code) ? error.code : 'bad_request'
+  const { retryAfterSeconds } = error
+  const isClientError = error.statusCode < 500
+  return new Problem(isClientError || isProblemCode(error.code) ? code : 'internal', {
     params: error.params,
-    cause: error.cause ?? (isOurs || raw instanceof AppError ? undefined : raw),
-    headers: { ...error.headers, ...(wait !== undefined && { 'retry-after': String(wait) }) }
+    cause: error.cause ?? (isClientError || raw instanceof AppError ? undefined : raw),
+    headers: { ...error.headers, ...(retryAfterSeconds !== undefined && { 'retry-after': String(retryAfterSeconds) }) }
   })
 }
 
 /** English, where a program does not say what its people read; Node's own `fetch` says `*`, which names none. */
-export const apiLanguageOf = (request: FastifyRequest): Language => {
-  const asked = request.headers['accept-language']
-  return asked === undefined || ['', '*'].includes(asked.trim()) ? 'en' : negotiateLanguage(asked)
+export const getApiLanguage = (request: FastifyRequest): Language => {
+  const acceptLanguage = request.headers['accept-language']
+  return acceptLanguage === undefined || ['', '*'].includes(acceptLanguage.trim())
+    ? 'en'
+    : negotiateLanguage(acceptLanguage)
 }
 
 /** The problem's answer: its body, and the headers that go with it. */
-export function describeProblem(
-  { code, statusCode, rest }: Problem,
+export function buildProblemResponse(
+  { code, statusCode, options }: Problem,
   request: FastifyRequest
 ): { body: ProblemBody; headers: Record<string, string> } {
-  const language = apiLanguageOf(request)
-  const t = translator(language)
-  const { params, text: detail, fields, current, headers } = rest
+  const language = getApiLanguage(request)
+  const t = getTranslatorForLanguage(language)
+  const { params, text: detail, fields, current, headers } = options
   // The sentence for people who wait for the one server that has the database is that for any outage.
-  const text: MessageKey = `problem.${code === 'database_elsewhere' ? 'database_unavailable' : code}`
+  const titleKey: MessageKey = `problem.${code === 'database_elsewhere' ? 'database_unavailable' : code}`
   return {
     body: {
       type: `/api#${code}`,
-      title: t(text, params),
+      title: t(titleKey, params),
       status: statusCode,
-      detail: t(detail ?? `${text}.text`, params),
+      detail: t(detail ?? `${titleKey}.text`, params),
       code,
       requestId: request.id,
       ...(fields && {
-        errors: fields.map(({ field, in: place, pointer = `/${field}`, error }) => ({
+        errors: fields.map(({ field, in: location, pointer = `/${field}`, error }) => ({
           field,
-          in: place,
-          ...(place === 'body' ? { pointer } : {}),
+          in: location,
+          ...(location === 'body' ? { pointer } : {}),
           detail: t(error.key, error.params)
         }))
       }),

@@ -1,68 +1,73 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import Type from 'typebox'
-import { isKnown, tagsIn } from '../response/etags.ts'
+import { matchesIfNoneMatch, parseEtags } from '../response/etags.ts'
 import { getCaller } from './bearer.ts'
 import { Problem } from './problem.ts'
 
-const key = Type.String({
+const idempotencyKeySchema = Type.String({
   pattern: '^("[!#-~]{1,200}"|[!#-~]{1,200})$',
   description:
     'A key chosen before the request is sent, such as a UUID. With the same key the same request is done once, however often it is sent; another request with it is refused.',
   examples: ['8a7d4c0e-3f5b-4c3a-9a57-0c5f0a1f7d11']
 })
-const ifMatch = (description: string) => Type.String({ description, examples: ['"12"'] })
+const etagHeaderSchema = (description: string) => Type.String({ description, examples: ['"12"'] })
 
 /** What every write carries. */
-export const writeHeaders = Type.Object({ 'Idempotency-Key': key })
+export const writeHeadersSchema = Type.Object({ 'Idempotency-Key': idempotencyKeySchema })
 
-export const ifMatchHeaders = Type.Object({
-  'Idempotency-Key': key,
-  'If-Match': Type.Optional(ifMatch('Does it only if the ETag is still this one, or one of these.'))
+export const optionalIfMatchHeadersSchema = Type.Object({
+  'Idempotency-Key': idempotencyKeySchema,
+  'If-Match': Type.Optional(etagHeaderSchema('Does it only if the ETag is still this one, or one of these.'))
 })
 
 /** For what would overwrite what somebody else may have changed: whoever wants that says so, with `*`. */
-export const mustMatchHeaders = Type.Object({
-  'Idempotency-Key': key,
-  'If-Match': ifMatch('The ETag of what was seen, or `*` to do it whatever it is now.')
+export const requiredIfMatchHeadersSchema = Type.Object({
+  'Idempotency-Key': idempotencyKeySchema,
+  'If-Match': etagHeaderSchema('The ETag of what was seen, or `*` to do it whatever it is now.')
 })
 
-export const readHeaders = Type.Object({
-  'If-None-Match': Type.Optional(ifMatch('An ETag: what still has it is not sent again.'))
+export const readHeadersSchema = Type.Object({
+  'If-None-Match': Type.Optional(etagHeaderSchema('An ETag: what still has it is not sent again.'))
 })
 
-export const noQuery = Type.Object({}, { additionalProperties: false })
+export const emptyQuerySchema = Type.Object({}, { additionalProperties: false })
 
 /** The key of a write, without the quotes that it may come in. */
-export function keyOf({ headers }: FastifyRequest): string {
-  const given = String(headers['idempotency-key'])
-  return given.startsWith('"') ? given.slice(1, -1) : given
+export function getIdempotencyKey({ headers }: FastifyRequest): string {
+  const header = String(headers['idempotency-key'])
+  return header.startsWith('"') ? header.slice(1, -1) : header
 }
 
-export const etagOf = (version: number): string => `"${version}"`
+export const formatVersionEtag = (version: number): string => `"${version}"`
 
 /** Reads `If-Match` as versions: none for `*`, and the impossible version -1 where no tag is ours. */
-export function seenBy({ headers }: FastifyRequest): { ifVersions?: number[] } {
-  const tags = tagsIn(headers['if-match'] ?? '*')
+export function parseIfMatch({ headers }: FastifyRequest): { ifVersions?: number[] } {
+  const tags = parseEtags(headers['if-match'] ?? '*')
   if (tags === '*') return {}
   const versions = tags.flatMap(tag => /^"(\d{1,15})"$/.exec(tag)?.[1] ?? []).map(Number)
   return { ifVersions: versions.length > 0 ? versions : [-1] }
 }
 
 /** Sends what is at this version, or that it still is what the program has. */
-export function sendVersion(request: FastifyRequest, reply: FastifyReply, version: number, body: object): FastifyReply {
-  const etag = etagOf(version)
+export function sendWithEtag(
+  request: FastifyRequest,
+  reply: FastifyReply,
+  version: number,
+  body: object
+): FastifyReply {
+  const etag = formatVersionEtag(version)
   reply.header('etag', etag)
-  return isKnown(request, etag) ? reply.status(304).send() : reply.send(body)
+  return matchesIfNoneMatch(request, etag) ? reply.status(304).send() : reply.send(body)
 }
 
 /** Marks the answer to a repeated request. */
-export function replayed(reply: FastifyReply, status: 'done' | 'already'): FastifyReply {
+export function markIfReplayed(reply: FastifyReply, status: 'done' | 'already'): FastifyReply {
   return status === 'already' ? reply.header('idempotency-replayed', 'true') : reply
 }
 
 /** How long a repeated request waits for the first one. */
-const PATIENCE_MS = 2000
+const IN_PROGRESS_WAIT_MS = 2000
 const RETRY_AFTER_SECONDS = 1
 
 /**
@@ -71,32 +76,32 @@ const RETRY_AFTER_SECONDS = 1
  * long, because the database does, the second is told that it is in progress. On another web server the database holds
  * it back instead.
  */
-export function refuseInProgress(api: FastifyInstance): void {
-  const inHand = new Map<string, Promise<void>>()
-  const finish = new WeakMap<FastifyRequest, () => void>()
+export function registerInProgressGuard(api: FastifyInstance): void {
+  const inProgress = new Map<string, Promise<void>>()
+  const releases = new WeakMap<FastifyRequest, () => void>()
 
   api.addHook('preHandler', async request => {
     if (request.method === 'GET' || request.method === 'HEAD') return
-    const name = `${getCaller(request).account.id} ${keyOf(request)}`
-    let patience: Promise<string> | undefined
-    for (let first = inHand.get(name); first !== undefined; first = inHand.get(name)) {
-      patience ??= sleep(PATIENCE_MS, 'over', { ref: false })
-      if ((await Promise.race([first, patience])) === 'over') {
+    const accountKey = `${getCaller(request).account.id} ${getIdempotencyKey(request)}`
+    let timeout: Promise<string> | undefined
+    for (let earlier = inProgress.get(accountKey); earlier !== undefined; earlier = inProgress.get(accountKey)) {
+      timeout ??= sleep(IN_PROGRESS_WAIT_MS, 'timeout', { ref: false })
+      if ((await Promise.race([earlier, timeout])) === 'timeout') {
         throw new Problem('in_progress', { headers: { 'retry-after': String(RETRY_AFTER_SECONDS) } })
       }
     }
-    const end = new Promise<void>(resolve => {
-      finish.set(request, () => {
-        inHand.delete(name)
+    const finished = new Promise<void>(resolve => {
+      releases.set(request, () => {
+        inProgress.delete(accountKey)
         resolve()
       })
     })
-    inHand.set(name, end)
+    inProgress.set(accountKey, finished)
   })
 
   // Sent or failed, and whether anybody is still there to read it.
   api.addHook('onSend', async request => {
-    finish.get(request)?.()
-    finish.delete(request)
+    releases.get(request)?.()
+    releases.delete(request)
   })
 }

@@ -7,12 +7,12 @@ import type {
   FastifyServerOptions
 } from 'fastify'
 import type { FieldError } from '../../shared/field-error.ts'
-import { Problem, type WrongField } from './problem.ts'
+import { type InvalidField, Problem } from './problem.ts'
 
 // Nothing is made to fit: a wrong type is a mistake, and what is not known is misspelt.
 const ajv = new Ajv({ allErrors: true, strict: false, coerceTypes: false, removeAdditional: false, useDefaults: true })
 
-interface SchemaOfValues {
+interface RequestSchema {
   format?: string
   $ref?: string
   properties?: Record<string, { type?: string }>
@@ -20,7 +20,7 @@ interface SchemaOfValues {
 }
 
 /** Values of a URL are texts: those that are to be numbers, and look like it, become numbers. */
-function readNumbers({ properties = {} }: SchemaOfValues, values: Record<string, unknown>): void {
+function coerceIntegers({ properties = {} }: RequestSchema, values: Record<string, unknown>): void {
   for (const [name, { type }] of Object.entries(properties)) {
     const value = values[name]
     if (type === 'integer' && typeof value === 'string' && /^-?\d{1,20}$/.test(value)) values[name] = Number(value)
@@ -28,80 +28,83 @@ function readNumbers({ properties = {} }: SchemaOfValues, values: Record<string,
 }
 
 /** The schemas that the document shows are those that requests are held against. */
-export function validation(app: FastifyInstance): void {
+export function registerSchemaValidation(app: FastifyInstance): void {
   /** The schema itself, wherever a route names one that the document names, too. */
-  const named = <S>(schema: S): S => {
+  const inlineRefs = <S>(schema: S): S => {
     if (typeof schema !== 'object' || schema === null) return schema
-    if (Array.isArray(schema)) return schema.map(named) as S
+    if (Array.isArray(schema)) return schema.map(inlineRefs) as S
     if ('$ref' in schema && typeof schema.$ref === 'string') {
-      const { $id: _, ...found } = app.getSchema(schema.$ref.replace(/#$/, '')) as { $id: string }
-      return named(found) as S
+      const { $id: _, ...resolved } = app.getSchema(schema.$ref.replace(/#$/, '')) as { $id: string }
+      return inlineRefs(resolved) as S
     }
-    return Object.fromEntries(Object.entries(schema).map(([name, inner]) => [name, named(inner)])) as S
+    return Object.fromEntries(Object.entries(schema).map(([name, inner]) => [name, inlineRefs(inner)])) as S
   }
-  const compile: FastifySchemaCompiler<SchemaOfValues> = ({ schema: given, httpPart }) => {
-    const schema = named(given)
+  const compile: FastifySchemaCompiler<RequestSchema> = ({ schema: routeSchema, httpPart }) => {
+    const schema = inlineRefs(routeSchema)
     // The route checks a binary body itself.
     if (schema.format === 'binary') return () => true
-    const isOfUrl = httpPart === 'querystring' || httpPart === 'params'
+    const isUrlPart = httpPart === 'querystring' || httpPart === 'params'
     // Compiled at the first request: compiling all schemas would slow the start.
     let validate: ValidateFunction | undefined
     return data => {
-      validate ??= ajv.compile(httpPart === 'headers' ? lowerCased(schema) : schema)
-      if (isOfUrl) readNumbers(schema, data)
+      validate ??= ajv.compile(httpPart === 'headers' ? lowerCaseHeaderNames(schema) : schema)
+      if (isUrlPart) coerceIntegers(schema, data)
       return validate(data) || { error: validate.errors ?? [] }
     }
   }
   app.setValidatorCompiler(compile)
-  app.setSchemaErrorFormatter(asProblem)
+  app.setSchemaErrorFormatter(toValidationProblem)
 }
 
 /** Header names as Node has them; the document keeps the usual way to write them. */
-function lowerCased(schema: SchemaOfValues): SchemaOfValues {
+function lowerCaseHeaderNames(schema: RequestSchema): RequestSchema {
   const { properties = {}, required = [] } = schema
   return {
     ...schema,
-    properties: Object.fromEntries(Object.entries(properties).map(([name, it]) => [name.toLowerCase(), it])),
+    properties: Object.fromEntries(
+      Object.entries(properties).map(([name, property]) => [name.toLowerCase(), property])
+    ),
     required: required.map(name => name.toLowerCase())
   }
 }
 
-const PLACES = { body: 'body', querystring: 'query', params: 'path', headers: 'header' } as const
+const LOCATIONS = { body: 'body', querystring: 'query', params: 'path', headers: 'header' } as const
 
-function asProblem(errors: FastifySchemaValidationError[], part: string): Problem {
+function toValidationProblem(errors: FastifySchemaValidationError[], part: string): Problem {
   // An id that cannot be one is that of nothing.
   if (part === 'params') return new Problem('not_found')
-  if (part === 'headers') return headerProblem(errors)
-  const place = PLACES[part as keyof typeof PLACES] ?? 'body'
-  const fields = new Map<string, WrongField>()
+  if (part === 'headers') return toHeaderProblem(errors)
+  const location = LOCATIONS[part as keyof typeof LOCATIONS] ?? 'body'
+  const fields = new Map<string, InvalidField>()
   for (const error of errors) {
-    const wrong = wrongField(error, place)
+    const invalidField = toInvalidField(error, location)
     // Of several reasons the first will do.
-    if (wrong && !fields.has(wrong.pointer ?? wrong.field)) fields.set(wrong.pointer ?? wrong.field, wrong)
+    if (invalidField && !fields.has(invalidField.pointer ?? invalidField.field))
+      fields.set(invalidField.pointer ?? invalidField.field, invalidField)
   }
   return new Problem('invalid', { fields: [...fields.values()] })
 }
 
-function headerProblem(errors: FastifySchemaValidationError[]): Problem {
-  const named = (name: string) =>
+function toHeaderProblem(errors: FastifySchemaValidationError[]): Problem {
+  const findError = (name: string) =>
     errors.find(({ instancePath, params }) => params.missingProperty === name || instancePath === `/${name}`)
-  const key = named('idempotency-key')
-  if (key) return new Problem(key.keyword === 'required' ? 'key_missing' : 'key_malformed')
-  return new Problem(named('if-match')?.keyword === 'required' ? 'precondition_required' : 'bad_request')
+  const keyError = findError('idempotency-key')
+  if (keyError) return new Problem(keyError.keyword === 'required' ? 'key_missing' : 'key_malformed')
+  return new Problem(findError('if-match')?.keyword === 'required' ? 'precondition_required' : 'bad_request')
 }
 
-function wrongField(
+function toInvalidField(
   { keyword, instancePath, params }: FastifySchemaValidationError,
-  place: WrongField['in']
-): WrongField | undefined {
-  const inner = params.missingProperty ?? params.additionalProperty
-  const pointer = inner === undefined ? instancePath : `${instancePath}/${inner}`
+  location: InvalidField['in']
+): InvalidField | undefined {
+  const property = params.missingProperty ?? params.additionalProperty
+  const pointer = property === undefined ? instancePath : `${instancePath}/${property}`
   const field = pointer.split('/').findLast(part => !/^\d*$/.test(part)) ?? 'body'
-  const error = explain(keyword, params)
-  return error && { field, in: place, pointer, error }
+  const error = toFieldError(keyword, params)
+  return error && { field, in: location, pointer, error }
 }
 
-function explain(keyword: string, params: Record<string, unknown>): FieldError | undefined {
+function toFieldError(keyword: string, params: Record<string, unknown>): FieldError | undefined {
   const limit = Number(params.limit)
   const allowed = Array.isArray(params.allowedValues) ? params.allowedValues : []
   switch (keyword) {
@@ -145,7 +148,7 @@ const serializers = SerializerSelector()
  * Fastify's own serialisers, which send what an answer's schema has and nothing else, each made for its first answer: made all at
  * once, they are a third of the time that a server takes to start.
  */
-export const lazySerializers: NonNullable<FastifyServerOptions['schemaController']> = {
+export const lazySerializerController: NonNullable<FastifyServerOptions['schemaController']> = {
   compilersFactory: {
     buildSerializer(schemas, options) {
       const compile = serializers(schemas, options)

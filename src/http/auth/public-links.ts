@@ -1,7 +1,7 @@
 import rateLimit from '@fastify/rate-limit'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { AppError } from '../../shared/errors.ts'
-import { clientNetwork } from '../request/client-network.ts'
+import { getClientNetwork } from '../request/client-network.ts'
 
 /** Requests per minute and network, except those for verified links. This limits the guessing of tokens. */
 const MAX_UNVERIFIED_REQUESTS = 300
@@ -13,14 +13,14 @@ const MAX_VERIFIED_LINKS = 5000
 /** Undefined on routes without a token. */
 function getLinkKey({ ip, params }: FastifyRequest): string | undefined {
   const { token } = params as { token?: string }
-  return token === undefined ? undefined : `${clientNetwork(ip)} ${token}`
+  return token === undefined ? undefined : `${getClientNetwork(ip)} ${token}`
 }
 
 /**
  * For pages whose address opens a list to whoever has it. A link is verified for a network once a request for it from there has
  * succeeded, so these routes must respond to an unknown token with an error status.
  */
-export async function linkScope(pages: FastifyInstance): Promise<void> {
+export async function registerPublicLinkGuards(pages: FastifyInstance): Promise<void> {
   const verified = new Set<string>()
   const findVerifiedKey = (request: FastifyRequest) => {
     const key = getLinkKey(request)
@@ -30,7 +30,7 @@ export async function linkScope(pages: FastifyInstance): Promise<void> {
   await pages.register(rateLimit, {
     global: false,
     timeWindow: 60_000,
-    keyGenerator: request => findVerifiedKey(request) ?? clientNetwork(request.ip),
+    keyGenerator: request => findVerifiedKey(request) ?? getClientNetwork(request.ip),
     max: (_request, key) => (verified.has(key) ? MAX_LINK_REQUESTS : MAX_UNVERIFIED_REQUESTS),
     errorResponseBuilder: (_request, { ttl }) =>
       new AppError('rate_limited', 429, 'tooManyRequests', { retryAfterSeconds: Math.ceil(ttl / 1000) })

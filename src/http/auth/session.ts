@@ -4,18 +4,18 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { Account } from '../../accounts/login/device-token.ts'
 import type { Config } from '../../config/config.ts'
 import type { Store } from '../../open-store.ts'
-import { digest } from '../../shared/crypto.ts'
-import { logBackgroundFailure } from '../logging/background-log.ts'
+import { computeDigest } from '../../shared/crypto.ts'
+import { createBackgroundFailureLogger } from '../logging/background-log.ts'
 import {
   clearCookie,
-  clearPlainCookie,
-  isSecure,
+  clearUnprefixedCookie,
+  cookieValues,
+  createSessionCookieCodec,
+  isHttps,
+  removeSetCookieHeader,
   SESSION_COOKIE,
-  type SessionProof,
-  sentValues,
-  sessionCookies,
   setCookie,
-  unsetCookie
+  type VerifiedSessionId
 } from '../request/cookies.ts'
 
 declare module 'fastify' {
@@ -35,7 +35,7 @@ declare module 'fastify' {
     /** The error that kept the session from being read. Thrown after the body is parsed, so that its page keeps the input. */
     outage: unknown
     /** The validly signed session ids in the cookies. After the lookup only the live one is left. */
-    sessionProofs: SessionProof[]
+    verifiedSessionIds: VerifiedSessionId[]
     /** What form tokens are bound to: this session, or none. It does not need the database. */
     sessionBinding(): string
   }
@@ -53,14 +53,14 @@ const createSessionId = (isShared: boolean): string =>
   isShared ? SHARED_PREFIX + randomBytes(18).toString('base64url') : randomBytes(24).toString('base64url')
 
 /** Sessions in the database, found by a signed cookie. */
-export async function session(
+export async function registerSessions(
   app: FastifyInstance,
   { config, store }: { config: Config; store: Store }
 ): Promise<void> {
-  const cookies = sessionCookies(config.sessionSecrets)
+  const cookies = createSessionCookieCodec(config.sessionSecrets)
 
   app.decorateRequest('outage', undefined)
-  app.decorateRequest('sessionProofs')
+  app.decorateRequest('verifiedSessionIds')
   app.decorateRequest('isSharedComputer', false)
   app.decorateRequest('account', {
     getter() {
@@ -68,20 +68,20 @@ export async function session(
     }
   })
   app.decorateRequest('sessionBinding', function sessionBinding(this: FastifyRequest): string {
-    if (this.account) return sessionHash(this.session.sessionId)
-    const [proof] = this.sessionProofs
-    return this.outage && proof ? sessionHash(proof.id) : 'anonymous'
+    if (this.account) return hashSessionId(this.session.sessionId)
+    const [verifiedId] = this.verifiedSessionIds
+    return this.outage && verifiedId ? hashSessionId(verifiedId.id) : 'anonymous'
   })
 
   // The library knows one name and one value of a cookie, and takes away what it cannot read, which may be another carrinho's on
   // this host. So it sees the first id that was proven, and is asked below for the others.
   app.addHook('onRequest', (request, _reply, done) => {
-    request.sessionProofs = cookies.proofsIn(request)
-    request.isSharedComputer = request.sessionProofs.some(({ id }) => isSharedId(id))
-    const [first] = request.sessionProofs
-    const isAsked = first !== undefined && !request.outage
-    request.cookies = isAsked ? { [SESSION_COOKIE]: first.id } : {}
-    askFor(isAsked ? request : undefined, done)
+    request.verifiedSessionIds = cookies.readVerifiedIds(request)
+    request.isSharedComputer = request.verifiedSessionIds.some(({ id }) => isSharedId(id))
+    const [first] = request.verifiedSessionIds
+    const shouldLoad = first !== undefined && !request.outage
+    request.cookies = shouldLoad ? { [SESSION_COOKIE]: first.id } : {}
+    withCurrentRequest(shouldLoad ? request : undefined, done)
   })
   await app.register(fastifySession, {
     // It is asked for ids that were proven, and what it sets is signed and named below.
@@ -93,25 +93,25 @@ export async function session(
       createSessionId(request?.isSharedComputer === true) + (config.serverRoute ? `.${config.serverRoute}` : ''),
     rolling: false,
     saveUninitialized: false,
-    store: databaseSessions(store, config, logBackgroundFailure(app, 'a session was not touched'))
+    store: createDatabaseSessionStore(store, config, createBackgroundFailureLogger(app, 'a session was not touched'))
   })
 
-  const open = (request: FastifyRequest, id: string) =>
+  const loadSession = (request: FastifyRequest, id: string) =>
     new Promise<void>((resolve, reject) => {
-      askFor(request, () => app.decryptSession(id, request, error => (error ? reject(error) : resolve())))
+      withCurrentRequest(request, () => app.decryptSession(id, request, error => (error ? reject(error) : resolve())))
     })
 
   /** All that a browser's cookies prove are looked up: one that is over would sign its owner out beside the one that is live. */
   const findLive = async (request: FastifyRequest) => {
     const live = []
-    for (const [index, proof] of request.sessionProofs.entries()) {
-      if (index > 0) await open(request, proof.id)
+    for (const [index, verifiedId] of request.verifiedSessionIds.entries()) {
+      if (index > 0) await loadSession(request, verifiedId.id)
       if (request.outage) return undefined
       const { account, session } = request
-      if (account) live.push({ accountId: account.id, session, proof })
+      if (account) live.push({ accountId: account.id, session, verifiedId })
     }
-    const safe = live.filter(({ proof }) => proof.isProtected)
-    const [first, ...others] = safe.length > 0 ? safe : live
+    const hostOnly = live.filter(({ verifiedId }) => verifiedId.hasHostPrefix)
+    const [first, ...others] = hostOnly.length > 0 ? hostOnly : live
     // With sessions of several accounts, one cookie was planted and nobody can tell which: none counts.
     return others.some(({ accountId }) => accountId !== first?.accountId) ? undefined : first
   }
@@ -122,9 +122,9 @@ export async function session(
     const found = await findLive(request)
     if (request.outage) return
     if (found) request.session = found.session
-    else if (request.account) await open(request, NOBODY)
-    if (found) request.isSharedComputer = isSharedId(found.proof.id)
-    request.sessionProofs = found ? [found.proof] : []
+    else if (request.account) await loadSession(request, NO_SESSION_ID)
+    if (found) request.isSharedComputer = isSharedId(found.verifiedId.id)
+    request.verifiedSessionIds = found ? [found.verifiedId] : []
   })
 
   app.addHook('preValidation', (request, _reply, done) => {
@@ -138,27 +138,27 @@ export async function session(
   })
 
   // Signed, and by a name that no other host can set, which the library has no option for.
-  app.addHook('onSend', ({ session, sessionProofs }, reply, _payload, done) => {
-    if (session?.signedIn && (sessionProofs[0]?.isOld || session.isSaved())) {
-      const leftMs = session.signedIn.createdAt + config.sessionMaxAgeMs - Date.now()
-      unsetCookie(reply, SESSION_COOKIE)
-      setCookie(reply, SESSION_COOKIE, cookies.write(session.sessionId), Math.max(1, Math.floor(leftMs / 1000)))
+  app.addHook('onSend', ({ session, verifiedSessionIds }, reply, _payload, done) => {
+    if (session?.signedIn && (verifiedSessionIds[0]?.needsReissue || session.isSaved())) {
+      const remainingMs = session.signedIn.createdAt + config.sessionMaxAgeMs - Date.now()
+      removeSetCookieHeader(reply, SESSION_COOKIE)
+      setCookie(reply, SESSION_COOKIE, cookies.encode(session.sessionId), Math.max(1, Math.floor(remainingMs / 1000)))
     }
     done()
   })
 }
 
 /** The hash of the session by which an account is signed in, behind `membersOnly`. */
-export function sessionHere({ account, session }: FastifyRequest): string {
+export function getCurrentSessionHash({ account, session }: FastifyRequest): string {
   if (!account) throw new Error('a members-only route ran without a session')
-  return sessionHash(session.sessionId)
+  return hashSessionId(session.sessionId)
 }
 
 /** Restores the session if `act` fails. Otherwise the library would save the new one while the answer is sent. */
-async function change(request: FastifyRequest, act: () => Promise<void>): Promise<void> {
+async function changeSession(request: FastifyRequest, action: () => Promise<void>): Promise<void> {
   const { session, isSharedComputer } = request
   try {
-    await askFor(request.account && request, act)
+    await withCurrentRequest(request.account && request, action)
   } catch (error) {
     Object.assign(request, { session, isSharedComputer })
     throw error
@@ -171,7 +171,7 @@ async function change(request: FastifyRequest, act: () => Promise<void>): Promis
  * @throws AppError when it could not be
  */
 export const signIn = (request: FastifyRequest, account: Account, isShared = request.isSharedComputer): Promise<void> =>
-  change(request, async () => {
+  changeSession(request, async () => {
     request.isSharedComputer = isShared
     await request.session.regenerate()
     const { session, headers, ip } = request
@@ -180,42 +180,46 @@ export const signIn = (request: FastifyRequest, account: Account, isShared = req
       signedIn: { account, createdAt: Date.now() },
       device: { userAgent, address: ip.slice(0, 64) }
     })
-    await askFor(request, () => session.save())
+    await withCurrentRequest(request, () => session.save())
   })
 
 export async function signOut(request: FastifyRequest, reply: FastifyReply): Promise<void> {
-  await change(request, () => request.session.destroy())
+  await changeSession(request, () => request.session.destroy())
   clearCookie(reply, SESSION_COOKIE)
   // One of the first releases, which counted over TLS, too.
-  if (isSecure(request) && sentValues(request, SESSION_COOKIE).length > 0) clearPlainCookie(reply, SESSION_COOKIE)
+  if (isHttps(request) && cookieValues(request, SESSION_COOKIE).length > 0) clearUnprefixedCookie(reply, SESSION_COOKIE)
 }
 
 /** The hash under which a session is stored: who reads the database can be nobody. */
-const sessionHash = (id: string): string => digest(id)
+const hashSessionId = (id: string): string => computeDigest(id)
 
 /** An id that no session has. */
-const NOBODY = ''
+const NO_SESSION_ID = ''
 
-let asking: FastifyRequest | undefined
+let currentRequest: FastifyRequest | undefined
 
 /**
  * Calls the session library for a request. It tells its store of an id alone, but at once: without the request the store's statements
  * would outlast its deadline, and wait for a database that another server has.
  * @param request undefined for whoever has no row: nothing is asked then
  */
-function askFor<R>(request: FastifyRequest | undefined, call: () => R): R {
-  asking = request
+function withCurrentRequest<R>(request: FastifyRequest | undefined, call: () => R): R {
+  currentRequest = request
   try {
     return call()
   } finally {
-    asking = undefined
+    currentRequest = undefined
   }
 }
 
 /** The database's sessions as the library asks for them. Who is not signed in has no row, and costs the database nothing. */
-function databaseSessions(store: Store, config: Config, report: (error: unknown) => void): SessionStore {
+function createDatabaseSessionStore(
+  store: Store,
+  config: Config,
+  onTouchError: (error: unknown) => void
+): SessionStore {
   const { sessionMaxAgeMs, sessionIdleMs, serverName: madeOn } = config
-  const expiry = (id: string, createdAt: number, now: number) => {
+  const getExpiry = (id: string, createdAt: number, now: number) => {
     const maxAgeMs = isSharedId(id) ? Math.min(sessionMaxAgeMs, SHARED_MAX_AGE_MS) : sessionMaxAgeMs
     return Math.min(createdAt + maxAgeMs, now + sessionIdleMs)
   }
@@ -223,20 +227,20 @@ function databaseSessions(store: Store, config: Config, report: (error: unknown)
 
   /** In the background: whoever asked does not wait, and if it fails the next request tries again. */
   const touch = (idHash: string, now: number, expiresAt: number) => {
-    const job = store.beginJob('session touch')
-    job.repeatable(() => store.sessions.touch(job, idHash, now, expiresAt)).catch(report)
+    const job = store.createJobSession('session touch')
+    job.withRetry(() => store.sessions.touch(job, idHash, now, expiresAt)).catch(onTouchError)
   }
 
   return {
     get(id, done) {
-      const request = asking
-      if (!request || id === NOBODY) return done(null, null)
-      const [idHash, now] = [sessionHash(id), Date.now()]
+      const request = currentRequest
+      if (!request || id === NO_SESSION_ID) return done(null, null)
+      const [idHash, now] = [hashSessionId(id), Date.now()]
       const find = async () => {
         const row = await store.sessions.findLive(request.db, idHash, now)
         if (!row) return null
         const { accountId, name, email, madeOn, createdAt, lastSeenAt } = row
-        if (now - lastSeenAt > touchAfterMs) touch(idHash, now, expiry(id, createdAt, now))
+        if (now - lastSeenAt > touchAfterMs) touch(idHash, now, getExpiry(id, createdAt, now))
         return {
           cookie: { originalMaxAge: null },
           signedIn: { account: { id: accountId, name, email }, madeOn, createdAt }
@@ -252,23 +256,23 @@ function databaseSessions(store: Store, config: Config, report: (error: unknown)
     },
 
     set(id, { signedIn, device = { userAgent: '', address: '' } }, done) {
-      const db = asking?.db
+      const db = currentRequest?.db
       if (!db || !signedIn) return done()
       const { account, createdAt } = signedIn
-      const times = { createdAt, lastSeenAt: createdAt, expiresAt: expiry(id, createdAt, createdAt) }
-      const row = { idHash: sessionHash(id), accountId: account.id, madeOn, ...times, ...device }
+      const times = { createdAt, lastSeenAt: createdAt, expiresAt: getExpiry(id, createdAt, createdAt) }
+      const row = { idHash: hashSessionId(id), accountId: account.id, madeOn, ...times, ...device }
       const add = () =>
         store.sessions.add(db, row).catch(error => {
           // Its id is random: what is there is this very session, whose answer was lost.
           if (!db.isDuplicate(error)) throw error
         })
-      db.repeatable(add).then(() => done(), done)
+      db.withRetry(add).then(() => done(), done)
     },
 
     destroy(id, done) {
-      const db = asking?.db
+      const db = currentRequest?.db
       if (!db) return done()
-      db.repeatable(() => store.sessions.remove(db, sessionHash(id))).then(() => done(), done)
+      db.withRetry(() => store.sessions.remove(db, hashSessionId(id))).then(() => done(), done)
     }
   }
 }

@@ -5,11 +5,11 @@ const MAX_KINDS = 50
 
 declare module 'fastify' {
   interface FastifyInstance {
-    flood: FloodLog
+    logThrottled: LogThrottle
   }
 }
 
-export interface FloodLog {
+export interface LogThrottle {
   /** Writes the line by `write`, unless one of its `kind` was written just now: then it is counted. */
   (kind: string, write: () => void): void
   /** Writes what was counted so far. */
@@ -20,15 +20,15 @@ export interface FloodLog {
  * For lines that strangers can cause as many of as they like. The first of a kind is written at once; what follows is counted
  * and told in one warning each `windowMs`, for as long as it goes on.
  */
-export function floodLog(log: FastifyBaseLogger, windowMs = 1000): FloodLog {
+export function createLogThrottle(log: FastifyBaseLogger, windowMs = 1000): LogThrottle {
   const counts = new Map<string, number>()
   let timer: NodeJS.Timeout | undefined
 
   const flush = () => {
-    for (const [kind, more] of counts) {
-      if (more === 0) counts.delete(kind)
+    for (const [kind, suppressed] of counts) {
+      if (suppressed === 0) counts.delete(kind)
       else {
-        log.warn({ kind, more }, 'and more of the kind')
+        log.warn({ kind, more: suppressed }, 'and more of the kind')
         counts.set(kind, 0)
       }
     }
@@ -36,14 +36,14 @@ export function floodLog(log: FastifyBaseLogger, windowMs = 1000): FloodLog {
     if (counts.size > 0) timer = setTimeout(flush, windowMs).unref()
   }
 
-  const note = (given: string, write: () => void) => {
-    const kind = counts.has(given) || counts.size < MAX_KINDS ? given : 'others'
-    const known = counts.get(kind)
-    counts.set(kind, known === undefined ? 0 : known + 1)
-    if (known === undefined) write()
+  const logThrottled = (requestedKind: string, write: () => void) => {
+    const kind = counts.has(requestedKind) || counts.size < MAX_KINDS ? requestedKind : 'others'
+    const count = counts.get(kind)
+    counts.set(kind, count === undefined ? 0 : count + 1)
+    if (count === undefined) write()
     timer ??= setTimeout(flush, windowMs).unref()
   }
-  return Object.assign(note, {
+  return Object.assign(logThrottled, {
     flush() {
       clearTimeout(timer)
       flush()

@@ -1,7 +1,7 @@
 import { createHash, timingSafeEqual } from 'node:crypto'
 import type { FastifyInstance } from 'fastify'
 import { Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from 'prom-client'
-import type { Lifecycle } from '../../cluster/server-state.ts'
+import type { ServerState } from '../../cluster/server-state.ts'
 import type { Config } from '../../config/config.ts'
 import type { Store } from '../../open-store.ts'
 import type { StoreEvents } from '../../store/events.ts'
@@ -16,7 +16,7 @@ export function createMetrics(serverName: string) {
   const registers = [registry]
 
   /** Counts each time that it is called, by what it is called with. */
-  const countBy = (label: string, name: string, help: string) => {
+  const createLabelledCounter = (label: string, name: string, help: string) => {
     const counter = new Counter({ name, help, labelNames: [label], registers })
     return (value: string) => counter.inc({ [label]: value })
   }
@@ -41,43 +41,43 @@ export function createMetrics(serverName: string) {
   })
 
   const events: StoreEvents = {
-    retried: countBy(
+    retried: createLabelledCounter(
       'cause',
       'carrinho_database_retries_total',
       'Units of work and reads that were run again, by cause'
     ),
-    unknownResolved: () => unknownResolved.inc(),
-    connectionOpened: countBy(
+    unknownOutcomeResolved: () => unknownResolved.inc(),
+    connectionOpened: createLabelledCounter(
       'node',
       'carrinho_database_connections_opened_total',
       'Connections opened, by database node'
     ),
-    connectionDiscarded: countBy(
+    connectionDiscarded: createLabelledCounter(
       'reason',
       'carrinho_database_connections_discarded_total',
       'Connections thrown away, by reason'
     ),
-    connectionChecked: countBy(
+    connectionChecked: createLabelledCounter(
       'result',
       'carrinho_database_connection_checks_total',
       'Connections that were asked for a sign of life before they were used, by result'
     ),
-    causalReadTimedOut: countBy(
+    causalReadTimedOut: createLabelledCounter(
       'node',
       'carrinho_causal_reads_timed_out_total',
       'Reads whose database node had not caught up in time with what was acknowledged before, by node'
     ),
-    storageFull: countBy(
+    storageFull: createLabelledCounter(
       'cause',
       'carrinho_storage_full_total',
       'Writes given up because no database node had room, by cause'
     ),
-    readOnly: countBy(
+    readOnly: createLabelledCounter(
       'cause',
       'carrinho_read_only_total',
       'Writes given up because no database node took any, by cause'
     ),
-    nodeSilent: countBy(
+    nodeUnresponsive: createLabelledCounter(
       'node',
       'carrinho_database_silent_nodes_total',
       'Times a database node stopped answering and its connections were given up, by node'
@@ -87,14 +87,14 @@ export function createMetrics(serverName: string) {
   return { registry, durations, pruned, events }
 }
 
-export function metrics(
+export function registerMetrics(
   app: FastifyInstance,
   {
     config,
     metrics,
-    lifecycle,
+    serverState,
     store: { dialect }
-  }: { config: Config; metrics: Metrics; lifecycle: Lifecycle; store: Store }
+  }: { config: Config; metrics: Metrics; serverState: ServerState; store: Store }
 ): void {
   const registers = [metrics.registry]
   new Gauge({
@@ -102,7 +102,7 @@ export function metrics(
     help: '1 while balancers should send requests here',
     registers,
     collect() {
-      this.set(lifecycle.readiness().ready ? 1 : 0)
+      this.set(serverState.getReadiness().ready ? 1 : 0)
     }
   })
   new Gauge({
@@ -110,7 +110,7 @@ export function metrics(
     help: 'Addresses of other web servers, seen in the last ten minutes, which are asked for their database when it falls silent here',
     registers,
     collect() {
-      this.set(lifecycle.peers)
+      this.set(serverState.peerCount)
     }
   })
   new Gauge({
@@ -124,7 +124,7 @@ export function metrics(
   })
 
   /** Counted where they are run, without a call for each. */
-  const countedElsewhere = (name: string, help: string, read: () => number) =>
+  const addCollectedCounter = (name: string, help: string, read: () => number) =>
     new Counter({
       name,
       help,
@@ -134,12 +134,12 @@ export function metrics(
         this.inc(read())
       }
     })
-  countedElsewhere(
+  addCollectedCounter(
     'carrinho_causal_reads_total',
     'Reads that see what was acknowledged before on any node: on Galera they wait for it, behind pgpool they stay on the primary',
     () => dialect.causalReads.total
   )
-  countedElsewhere(
+  addCollectedCounter(
     'carrinho_causal_read_seconds_total',
     'Time of these reads, the wait included',
     () => dialect.causalReads.ms / 1000
@@ -154,10 +154,10 @@ export function metrics(
     done()
   })
 
-  const mayRead = bearerOf(config.metricsToken)
+  const isAuthorised = createBearerCheck(config.metricsToken)
   app.get('/metrics', async (request, reply) => {
     reply.header('cache-control', 'no-store')
-    if (!mayRead(request.headers.authorization)) {
+    if (!isAuthorised(request.headers.authorization)) {
       reply.status(401).header('www-authenticate', 'Bearer realm="metrics"')
       return { error: 'unauthorized', requestId: request.id }
     }
@@ -167,13 +167,13 @@ export function metrics(
 }
 
 /** Whether an `Authorization` header carries the token; always where none is asked for. */
-function bearerOf(token: string | undefined): (authorization: string | undefined) => boolean {
+function createBearerCheck(token: string | undefined): (authorization: string | undefined) => boolean {
   if (token === undefined) return () => true
   // Hashes have one length, which is what the comparison needs, and tell nothing of the token's.
   const hash = (text: string) => createHash('sha256').update(text).digest()
   const expected = hash(token)
   return (authorization = '') => {
-    const [, given = ''] = /^bearer +(\S+)$/i.exec(authorization) ?? []
-    return timingSafeEqual(hash(given), expected)
+    const [, presented = ''] = /^bearer +(\S+)$/i.exec(authorization) ?? []
+    return timingSafeEqual(hash(presented), expected)
   }
 }

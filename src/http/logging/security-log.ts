@@ -35,7 +35,7 @@ type SecurityEvent =
   | 'token.revoked'
   | 'token.refused'
 
-export interface About {
+export interface SecurityLogFields {
   /** Whose account it is about; null when there is none. What was typed for an e-mail may be a password: never that. */
   account?: number | null
   waitSeconds?: number
@@ -55,7 +55,7 @@ export interface About {
 }
 
 /** Events that are cheap to cause, and so may come by the thousand. */
-const FLOODS = new Set<SecurityEvent>([
+const THROTTLED_EVENTS = new Set<SecurityEvent>([
   'login.throttled',
   'signup.throttled',
   'password.throttled',
@@ -68,10 +68,11 @@ const FLOODS = new Set<SecurityEvent>([
 ])
 
 /** One line about what somebody may have to look into one day: who, from where, under which request. Never a secret. */
-export function logSecurity(request: FastifyRequest, event: SecurityEvent, about: About = {}): void {
+export function logSecurityEvent(request: FastifyRequest, event: SecurityEvent, fields: SecurityLogFields = {}): void {
   const { ip: address, account } = request
-  const line = { event, account: account?.id ?? null, address, ...about }
-  const write = () => request.log.info(line, 'security')
-  if (FLOODS.has(event)) request.server.flood(`${event} of account ${line.account} from ${address}`, write)
+  const entry = { event, account: account?.id ?? null, address, ...fields }
+  const write = () => request.log.info(entry, 'security')
+  if (THROTTLED_EVENTS.has(event))
+    request.server.logThrottled(`${event} of account ${entry.account} from ${address}`, write)
   else write()
 }

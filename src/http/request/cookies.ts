@@ -12,31 +12,33 @@ declare module 'fastify' {
 const HOST_PREFIX = '__Host-'
 
 /** Whether the browser came by TLS, which ends at a balancer as a rule. */
-export const isSecure = (request: FastifyRequest): boolean => request.protocol === 'https'
+export const isHttps = (request: FastifyRequest): boolean => request.protocol === 'https'
 
-const fullName = (request: FastifyRequest, name: string) => (isSecure(request) ? HOST_PREFIX + name : name)
+const getCookieName = (request: FastifyRequest, name: string) => (isHttps(request) ? HOST_PREFIX + name : name)
 
 /**
  * Every value that was sent under exactly this name. A browser may hold several, of a parent domain, of other paths, of
  * other ports of this host, and does not say which is whose.
  */
-export function sentValues(request: FastifyRequest, name: string): string[] {
+export function cookieValues(request: FastifyRequest, name: string): string[] {
   const header = request.headers.cookie
   if (!header?.includes(name)) return []
   const values: string[] = []
   for (const pair of header.split(';')) {
-    const at = pair.indexOf('=')
-    if (at > 0 && pair.slice(0, at).trim() === name) values.push(pair.slice(at + 1).trim())
+    const separator = pair.indexOf('=')
+    if (separator > 0 && pair.slice(0, separator).trim() === name) values.push(pair.slice(separator + 1).trim())
   }
   return values
 }
 
 /** The values under the `__Host-` name, which browsers send over TLS only. */
-const protectedValues = (request: FastifyRequest, name: string): string[] => sentValues(request, HOST_PREFIX + name)
+const hostCookieValues = (request: FastifyRequest, name: string): string[] => cookieValues(request, HOST_PREFIX + name)
 
 /** The values of a cookie that count: where there is TLS, no other host can have set them. */
-export const ownValues = (request: FastifyRequest, name: string): string[] =>
-  isSecure(request) ? protectedValues(request, name) : [...protectedValues(request, name), ...sentValues(request, name)]
+export const trustedCookieValues = (request: FastifyRequest, name: string): string[] =>
+  isHttps(request)
+    ? hostCookieValues(request, name)
+    : [...hostCookieValues(request, name), ...cookieValues(request, name)]
 
 /** The names of the request's cookies that start with `prefix`, without `__Host-`. */
 export function findCookieNames(request: FastifyRequest, prefix: string): string[] {
@@ -47,7 +49,7 @@ export function findCookieNames(request: FastifyRequest, prefix: string): string
 }
 
 /** As one name has one cookie for the whole site, so that any page can replace or clear it. */
-const WHOLE_SITE = { path: '/', httpOnly: true, sameSite: 'lax' } as const
+const COOKIE_OPTIONS = { path: '/', httpOnly: true, sameSite: 'lax' } as const
 
 /**
  * By this host's own name for it.
@@ -57,18 +59,22 @@ const WHOLE_SITE = { path: '/', httpOnly: true, sameSite: 'lax' } as const
 export function setCookie(reply: FastifyReply, name: string, value: string, maxAgeSeconds?: number): void {
   const endsWithBrowser = maxAgeSeconds === undefined || (maxAgeSeconds > 0 && reply.request.isSharedComputer)
   const age = endsWithBrowser ? {} : { maxAge: maxAgeSeconds }
-  reply.setCookie(fullName(reply.request, name), value, { ...WHOLE_SITE, secure: isSecure(reply.request), ...age })
+  reply.setCookie(getCookieName(reply.request, name), value, {
+    ...COOKIE_OPTIONS,
+    secure: isHttps(reply.request),
+    ...age
+  })
 }
 
 export const clearCookie = (reply: FastifyReply, name: string): void => setCookie(reply, name, '', 0)
 
 /** The cookie by its plain name, which releases before `__Host-` set also over TLS. */
-export function clearPlainCookie(reply: FastifyReply, name: string): void {
-  reply.setCookie(name, '', { ...WHOLE_SITE, maxAge: 0 })
+export function clearUnprefixedCookie(reply: FastifyReply, name: string): void {
+  reply.setCookie(name, '', { ...COOKIE_OPTIONS, maxAge: 0 })
 }
 
 /** Takes back what was set by the plain name, by a library that knows no other. */
-export function unsetCookie(reply: FastifyReply, name: string): void {
+export function removeSetCookieHeader(reply: FastifyReply, name: string): void {
   const lines = [reply.getHeader('set-cookie') ?? []].flat().map(String)
   reply.removeHeader('set-cookie')
   reply.header(
@@ -78,29 +84,30 @@ export function unsetCookie(reply: FastifyReply, name: string): void {
 }
 
 /** What is signed. Each has a key of its own, so that nothing signed as one passes for another. */
-type Purpose = 'session' | 'form' | 'flash' | 'known' | 'openid'
+type SigningPurpose = 'session' | 'form' | 'flash' | 'known' | 'openid'
 
 /** For each secret a key: the first signs, all verify. */
-export const keysFor = (purpose: Purpose, secrets: string[]): Buffer[] =>
+export const deriveSigningKeys = (purpose: SigningPurpose, secrets: string[]): Buffer[] =>
   secrets.map(secret => Buffer.from(hkdfSync('sha256', secret, '', `carrinho ${purpose}`, 32)))
 
 export interface Signer {
   /** 43 characters that go into a cookie or a URL as they are. */
   sign(text: string): string
   /** Which key signed it, 0 for today's; undefined when none of them did. */
-  signedBy(text: string, signature: string): number | undefined
+  findSigningKey(text: string, signature: string): number | undefined
 }
 
 export function createSigner(keys: (string | Buffer)[]): Signer {
-  const [today] = keys
-  if (today === undefined) throw new Error('nothing to sign with')
-  const signature = (text: string, key: string | Buffer) => createHmac('sha256', key).update(text).digest('base64url')
+  const [currentKey] = keys
+  if (currentKey === undefined) throw new Error('nothing to sign with')
+  const computeSignature = (text: string, key: string | Buffer) =>
+    createHmac('sha256', key).update(text).digest('base64url')
   return {
-    sign: text => signature(text, today),
-    signedBy(text, given) {
-      const bytes = Buffer.from(given)
+    sign: text => computeSignature(text, currentKey),
+    findSigningKey(text, signature) {
+      const bytes = Buffer.from(signature)
       const index = keys.findIndex(key => {
-        const expected = Buffer.from(signature(text, key))
+        const expected = Buffer.from(computeSignature(text, key))
         return expected.length === bytes.length && timingSafeEqual(expected, bytes)
       })
       return index < 0 ? undefined : index
@@ -111,45 +118,45 @@ export function createSigner(keys: (string | Buffer)[]): Signer {
 export const SESSION_COOKIE = 'carrinho_session'
 
 /** What a cookie proves. Whether that session is live, the database tells. */
-export interface SessionProof {
+export interface VerifiedSessionId {
   id: string
   /** By a cookie that no other host can have set. */
-  isProtected: boolean
+  hasHostPrefix: boolean
   /** The browser is to get a new cookie, before the secret or the name of this one counts no more. */
-  isOld: boolean
+  needsReissue: boolean
 }
 
 /** Apache's `stickysession` takes what follows the first dot for the route, so an id `abc.web1` is sent as `abc~signature.web1`. */
 const SIGNED_ID = /^([\w-]{32})~([\w-]{43})((?:\.[\w-]{1,64})?)$/
 /** Session cookies that are looked up per request: each costs a query. */
-const MAX_PROOFS = 4
+const MAX_SESSION_COOKIES = 4
 
 /** Session ids, signed into cookies and read from them. */
-export function sessionCookies(secrets: string[]) {
-  const keys = keysFor('session', secrets)
+export function createSessionCookieCodec(secrets: string[]) {
+  const keys = deriveSigningKeys('session', secrets)
   // The first releases signed with the secrets themselves: who signed in there, and was away since, still is signed in.
-  const { sign, signedBy } = createSigner([...keys, ...secrets])
+  const { sign, findSigningKey } = createSigner([...keys, ...secrets])
 
   return {
-    write: (id: string): string => `${id.slice(0, 32)}~${sign(id)}${id.slice(32)}`,
+    encode: (id: string): string => `${id.slice(0, 32)}~${sign(id)}${id.slice(32)}`,
 
     /** Each session once, as a browser may have a cookie of the first releases beside today's; the protected ones first. */
-    proofsIn(request: FastifyRequest): SessionProof[] {
-      const isTls = isSecure(request)
-      const proofs = new Map<string, SessionProof>()
-      const read = (cookie: string, isProtected: boolean) => {
+    readVerifiedIds(request: FastifyRequest): VerifiedSessionId[] {
+      const isTls = isHttps(request)
+      const verifiedIds = new Map<string, VerifiedSessionId>()
+      const verifyCookie = (cookie: string, hasHostPrefix: boolean) => {
         const [, start = '', signature = '', route = ''] = SIGNED_ID.exec(cookie) ?? []
         const id = start + route
-        const by = id === '' ? undefined : signedBy(id, signature)
-        if (by === undefined || proofs.has(id)) return
-        const isPlainOverTls = isTls && !isProtected
+        const keyIndex = id === '' ? undefined : findSigningKey(id, signature)
+        if (keyIndex === undefined || verifiedIds.has(id)) return
+        const isUnprefixedOverTls = isTls && !hasHostPrefix
         // Another host of the domain may have planted it, so that only those of the first releases count.
-        if (isPlainOverTls && by < keys.length) return
-        proofs.set(id, { id, isProtected, isOld: isPlainOverTls || by % keys.length > 0 })
+        if (isUnprefixedOverTls && keyIndex < keys.length) return
+        verifiedIds.set(id, { id, hasHostPrefix, needsReissue: isUnprefixedOverTls || keyIndex % keys.length > 0 })
       }
-      for (const cookie of protectedValues(request, SESSION_COOKIE)) read(cookie, true)
-      for (const cookie of sentValues(request, SESSION_COOKIE)) read(cookie, false)
-      return [...proofs.values()].slice(0, MAX_PROOFS)
+      for (const cookie of hostCookieValues(request, SESSION_COOKIE)) verifyCookie(cookie, true)
+      for (const cookie of cookieValues(request, SESSION_COOKIE)) verifyCookie(cookie, false)
+      return [...verifiedIds.values()].slice(0, MAX_SESSION_COOKIES)
     }
   }
 }

@@ -3,10 +3,10 @@ import proxyAddr from '@fastify/proxy-addr'
 import type { FastifyInstance } from 'fastify'
 import type { Config } from '../../config/config.ts'
 
-type Trust = (address: string) => boolean
+type ProxyTrustCheck = (address: string) => boolean
 
 /** Whether an address is that of a balancer in TRUST_PROXY. */
-export function balancerTest(trustProxy: string[]): Trust {
+export function createTrustedProxyCheck(trustProxy: string[]): ProxyTrustCheck {
   if (trustProxy.length === 0) return () => false
   const isTrusted = proxyAddr.compile(trustProxy)
   return address => isTrusted(address, 0)
@@ -17,16 +17,16 @@ export function balancerTest(trustProxy: string[]): Trust {
  * the entry that counts, of `Forwarded` the same, of addresses no ports. From then on `request.ip`, `.host` and
  * `.protocol` are the client's.
  */
-export function proxies(app: FastifyInstance, { config }: { config: Config }): void {
+export function registerForwardedHeaders(app: FastifyInstance, { config }: { config: Config }): void {
   if (config.trustProxy.length === 0) return
-  const isTrusted = balancerTest(config.trustProxy)
+  const isTrusted = createTrustedProxyCheck(config.trustProxy)
   app.addHook('onRequest', (request, _reply, done) => {
-    if (isTrusted(request.socket.remoteAddress ?? '')) settle(request.raw.headers, isTrusted)
+    if (isTrusted(request.socket.remoteAddress ?? '')) normalizeForwardedHeaders(request.raw.headers, isTrusted)
     done()
   })
 }
 
-function settle(headers: IncomingHttpHeaders, isTrusted: Trust): void {
+function normalizeForwardedHeaders(headers: IncomingHttpHeaders, isTrusted: ProxyTrustCheck): void {
   const hops = readForwardedFor(headers) ?? readForwarded(headers)
   if (!hops) return
   // The one before the last wrote the last entry; an entry counts while whoever wrote it is trusted, nearest first.
@@ -39,11 +39,11 @@ function settle(headers: IncomingHttpHeaders, isTrusted: Trust): void {
   const protocol = pick(hops.protocols)?.toLowerCase()
   const host = pick(hops.hosts)
   const port = pick(hops.ports)
-  const isPort = port !== undefined && /^\d{1,5}$/.test(port) && port !== '80' && port !== '443'
+  const hasCustomPort = port !== undefined && /^\d{1,5}$/.test(port) && port !== '80' && port !== '443'
   const name = host ?? headers.host
-  put(headers, 'x-forwarded-for', addresses.length > 0 ? addresses.join(', ') : undefined)
-  put(headers, 'x-forwarded-proto', protocol === 'https' || protocol === 'http' ? protocol : undefined)
-  put(headers, 'x-forwarded-host', isPort && name && !/:\d+$/.test(name) ? `${name}:${port}` : host)
+  setHeader(headers, 'x-forwarded-for', addresses.length > 0 ? addresses.join(', ') : undefined)
+  setHeader(headers, 'x-forwarded-proto', protocol === 'https' || protocol === 'http' ? protocol : undefined)
+  setHeader(headers, 'x-forwarded-host', hasCustomPort && name && !/:\d+$/.test(name) ? `${name}:${port}` : host)
 }
 
 interface Hops {
@@ -56,53 +56,53 @@ interface Hops {
 
 function readForwardedFor(headers: IncomingHttpHeaders): Hops | undefined {
   const hops = {
-    addresses: listOf(headers['x-forwarded-for']).map(bareAddress),
-    protocols: listOf(headers['x-forwarded-proto']),
-    hosts: listOf(headers['x-forwarded-host']),
-    ports: listOf(headers['x-forwarded-port'])
+    addresses: splitHeader(headers['x-forwarded-for']).map(stripPort),
+    protocols: splitHeader(headers['x-forwarded-proto']),
+    hosts: splitHeader(headers['x-forwarded-host']),
+    ports: splitHeader(headers['x-forwarded-port'])
   }
   return Object.values(hops).some(list => list.length > 0) ? hops : undefined
 }
 
 /** Proxies add to its end; what a client put before may have any length, and takes its square to be read. */
-const MAX_FORWARDED = 2000
+const MAX_FORWARDED_LENGTH = 2000
 
 /** RFC 7239. Only where there is no `X-Forwarded-*`: a proxy that writes those hands on what a client put in here. */
 function readForwarded({ forwarded }: IncomingHttpHeaders): Hops | undefined {
   if (!forwarded) return undefined
   const hops: Hops = { addresses: [], protocols: [], hosts: [], ports: [] }
-  for (const [element] of forwarded.slice(-MAX_FORWARDED).matchAll(/(?:"(?:[^"\\]|\\.)*"|[^",])+/g)) {
-    const parts = new Map<string, string>()
+  for (const [element] of forwarded.slice(-MAX_FORWARDED_LENGTH).matchAll(/(?:"(?:[^"\\]|\\.)*"|[^",])+/g)) {
+    const parameters = new Map<string, string>()
     for (const [, name = '', quoted, token = ''] of element.matchAll(
       /([\w-]+)\s*=\s*(?:"((?:[^"\\]|\\.)*)"|([^\s;",]*))/g
     )) {
-      parts.set(name.toLowerCase(), quoted?.replace(/\\(.)/g, '$1') ?? token)
+      parameters.set(name.toLowerCase(), quoted?.replace(/\\(.)/g, '$1') ?? token)
     }
-    if (parts.size === 0) continue
-    hops.addresses.push(bareAddress(parts.get('for') ?? 'unknown'))
-    const protocol = parts.get('proto')
-    const host = parts.get('host')
+    if (parameters.size === 0) continue
+    hops.addresses.push(stripPort(parameters.get('for') ?? 'unknown'))
+    const protocol = parameters.get('proto')
+    const host = parameters.get('host')
     if (protocol) hops.protocols.push(protocol)
     if (host) hops.hosts.push(host)
   }
   return hops
 }
 
-const listOf = (header: string | string[] | undefined): string[] =>
+const splitHeader = (header: string | string[] | undefined): string[] =>
   String(header ?? '')
     .split(',')
     .map(entry => entry.trim())
     .filter(Boolean)
 
 /** Some proxies add the client's port, which is another on each connection. */
-function bareAddress(text: string): string {
+function stripPort(text: string): string {
   const bare = text.replace(/^"(.*)"$/, '$1')
   const bracketed = /^\[([^\]]*)\](?::\d+)?$/.exec(bare)
   if (bracketed) return bracketed[1] ?? ''
   return bare.replace(/^([^:]*):\d+$/, '$1')
 }
 
-function put(headers: IncomingHttpHeaders, name: string, value: string | undefined): void {
+function setHeader(headers: IncomingHttpHeaders, name: string, value: string | undefined): void {
   if (value === undefined) delete headers[name]
   else headers[name] = value
 }

@@ -1,5 +1,5 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
-import { takeTurnsPerKey } from '../../accounts/passwords/fair-queue.ts'
+import { createPerKeyQueue } from '../../accounts/passwords/fair-queue.ts'
 import { getAccount } from '../auth/require-login.ts'
 
 declare module 'fastify' {
@@ -10,19 +10,19 @@ declare module 'fastify' {
 }
 
 /** A read of the history can hold a change of 10,000 items, so one account must not run many at once. */
-const inTurn = takeTurnsPerKey(2)
+const historyQueue = createPerKeyQueue(2)
 
 /** Runs a read of the history when the account has fewer than two running on this server. @throws AppError busy */
-export const inHistoryTurn = <R>(request: FastifyRequest, read: () => Promise<R>): Promise<R> =>
-  inTurn(String(getAccount(request).id), read)
+export const queueHistoryRead = <R>(request: FastifyRequest, read: () => Promise<R>): Promise<R> =>
+  historyQueue(String(getAccount(request).id), read)
 
 /** Applies `readsHistory` to the routes that are added afterwards. */
-export function registerHistoryTurns(app: FastifyInstance): void {
+export function registerHistoryQueue(app: FastifyInstance): void {
   app.addHook('onRoute', route => {
     if (!route.config?.readsHistory) return
     const { handler } = route
     route.handler = function (request, reply) {
-      return inHistoryTurn(request, async () => handler.call(this, request, reply))
+      return queueHistoryRead(request, async () => handler.call(this, request, reply))
     }
   })
 }

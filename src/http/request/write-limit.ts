@@ -2,7 +2,7 @@ import rateLimit from '@fastify/rate-limit'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { AppError } from '../../shared/errors.ts'
 import { getAccount } from '../auth/require-login.ts'
-import { sessionHere } from '../auth/session.ts'
+import { getCurrentSessionHash } from '../auth/session.ts'
 
 /** Counts a request if it is a write. Returns the seconds to wait if it exceeds the limit, and otherwise undefined. */
 export type WriteCounter = (request: FastifyRequest) => Promise<number | undefined>
@@ -12,7 +12,7 @@ function getCounterKey(request: FastifyRequest): string {
   // Per owner, or more links would multiply the limit. Guests must not use up the owner's own allowance.
   if (list?.guestLink !== undefined) return `guests ${list.ownerId}`
   // Per session, so that a stolen session or token cannot keep the user from revoking it.
-  if (routeOptions?.url?.startsWith('/conta/')) return `session ${sessionHere(request)}`
+  if (routeOptions?.url?.startsWith('/conta/')) return `session ${getCurrentSessionHash(request)}`
   return `account ${getAccount(request).id}`
 }
 

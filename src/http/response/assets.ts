@@ -2,13 +2,13 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { extname } from 'node:path'
 import { Negotiator } from '@fastify/accept-negotiator'
 import type { FastifyInstance } from 'fastify'
-import { releaseFile } from '../../shared/release.ts'
-import { isKnown } from './etags.ts'
+import { resolveReleasePath } from '../../shared/release.ts'
+import { matchesIfNoneMatch } from './etags.ts'
 
 /** The build puts the hashed assets beside the programs that it makes of src/. */
-const FOLDER = releaseFile('dist/static')
+const STATIC_FOLDER = resolveReleasePath('dist/static')
 
-const TYPES: Record<string, string> = {
+const CONTENT_TYPES: Record<string, string> = {
   '.css': 'text/css; charset=utf-8',
   '.js': 'text/javascript; charset=utf-8',
   '.png': 'image/png',
@@ -16,30 +16,32 @@ const TYPES: Record<string, string> = {
   '.webmanifest': 'application/manifest+json; charset=utf-8'
 }
 /** What the build compressed, by the end of its name; the best first. */
-const ENCODINGS = { br: '.br', gzip: '.gz' } as const
-type Encoding = keyof typeof ENCODINGS
+const ENCODING_SUFFIXES = { br: '.br', gzip: '.gz' } as const
+type Encoding = keyof typeof ENCODING_SUFFIXES
 
 /** Maps each asset's plain name to its name with a content hash. */
 export type AssetNames = ReadonlyMap<string, string>
 
 export const readAssetNames = (): AssetNames =>
-  new Map(Object.entries(JSON.parse(readFileSync(`${FOLDER}/manifest.json`, 'utf8')) as Record<string, string>))
+  new Map(Object.entries(JSON.parse(readFileSync(`${STATIC_FOLDER}/manifest.json`, 'utf8')) as Record<string, string>))
 
 interface Asset {
   type: string
-  plain: Buffer
+  content: Buffer
   encoded: ReadonlyMap<string, Buffer>
 }
 
-function readAsset(name: string, there: ReadonlySet<string>): Asset {
-  const type = TYPES[extname(name)]
+function readAsset(name: string, fileNames: ReadonlySet<string>): Asset {
+  const type = CONTENT_TYPES[extname(name)]
   if (type === undefined) throw new Error(`no content type for ${name}`)
-  const encodings = (Object.keys(ENCODINGS) as Encoding[]).filter(encoding => there.has(name + ENCODINGS[encoding]))
-  const read = (file: string) => readFileSync(`${FOLDER}/${file}`)
+  const encodings = (Object.keys(ENCODING_SUFFIXES) as Encoding[]).filter(encoding =>
+    fileNames.has(name + ENCODING_SUFFIXES[encoding])
+  )
+  const read = (file: string) => readFileSync(`${STATIC_FOLDER}/${file}`)
   return {
     type,
-    plain: read(name),
-    encoded: new Map(encodings.map(encoding => [encoding, read(name + ENCODINGS[encoding])]))
+    content: read(name),
+    encoded: new Map(encodings.map(encoding => [encoding, read(name + ENCODING_SUFFIXES[encoding])]))
   }
 }
 
@@ -50,36 +52,36 @@ function readAsset(name: string, there: ReadonlySet<string>): Asset {
  * They are a few hundred KB, and sent from memory: the folder may be on a storage that stands still, and what waits for it
  * would be in the way of everything else that reads files or hashes passwords.
  */
-export async function assets(app: FastifyInstance, names: AssetNames): Promise<void> {
-  const there = new Set(readdirSync(FOLDER))
-  const own = new Map([...names.values()].map(name => [name, readAsset(name, there)]))
-  const negotiator = new Negotiator({ supportedValues: Object.keys(ENCODINGS) })
+export async function registerStaticAssets(app: FastifyInstance, names: AssetNames): Promise<void> {
+  const fileNames = new Set(readdirSync(STATIC_FOLDER))
+  const assetsByName = new Map([...names.values()].map(name => [name, readAsset(name, fileNames)]))
+  const negotiator = new Negotiator({ supportedValues: Object.keys(ENCODING_SUFFIXES) })
 
   // Its address is the same in all releases, and above all pages, as it works for them.
   app.get('/worker.js', (_request, reply) =>
     reply
       .header('cache-control', 'no-cache')
-      .type(TYPES['.js'] as string)
-      .send(own.get(names.get('worker.js') as string)?.plain)
+      .type(CONTENT_TYPES['.js'] as string)
+      .send(assetsByName.get(names.get('worker.js') as string)?.content)
   )
 
   app.get<{ Params: { '*': string } }>('/static/*', (request, reply) => {
-    const { '*': asked } = request.params
-    const plain = asked.replace(/\.\w{8}(?=\.[a-z]+$)/, '')
-    const name = own.has(asked) || plain === asked ? asked : names.get(plain)
-    const asset = name === undefined ? undefined : own.get(name)
+    const { '*': requested } = request.params
+    const unhashed = requested.replace(/\.\w{8}(?=\.[a-z]+$)/, '')
+    const name = assetsByName.has(requested) || unhashed === requested ? requested : names.get(unhashed)
+    const asset = name === undefined ? undefined : assetsByName.get(name)
     if (name === undefined || asset === undefined) return reply.callNotFound()
     const encoding = negotiator.negotiate(request.headers['accept-encoding'] ?? '')
     const content = encoding === null ? undefined : asset.encoded.get(encoding)
     // With a dash it would be what a proxy appended, which makes no difference to `isKnown`.
-    const tag = `"${name}${content ? `.${encoding}` : ''}"`
+    const etag = `"${name}${content ? `.${encoding}` : ''}"`
     reply.headers({
-      'cache-control': name === asked ? 'public, max-age=31536000, immutable' : 'no-store',
-      etag: tag,
+      'cache-control': name === requested ? 'public, max-age=31536000, immutable' : 'no-store',
+      etag: etag,
       vary: 'accept-encoding'
     })
-    if (isKnown(request, tag)) return reply.status(304).send()
+    if (matchesIfNoneMatch(request, etag)) return reply.status(304).send()
     if (content) reply.header('content-encoding', encoding)
-    return reply.type(asset.type).send(content ?? asset.plain)
+    return reply.type(asset.type).send(content ?? asset.content)
   })
 }

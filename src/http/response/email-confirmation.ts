@@ -1,19 +1,19 @@
-import { doubtOf, type EmailDoubt } from '../../accounts/email-typos.ts'
-import { type FieldErrors, type RawForm, typed } from '../../shared/form-schema.ts'
+import { detectEmailTypo, type EmailTypo } from '../../accounts/email-typos.ts'
+import { type FieldErrors, type RawForm, rawValue } from '../../shared/form-schema.ts'
 
 /** A form with the email that was chosen, where there was a question: the button of each answer has one. */
-export function answered(raw: RawForm): RawForm {
-  const email = typed(raw, 'sure')
-  return email === '' ? raw : { ...raw, email }
+export function withConfirmedEmail(form: RawForm): RawForm {
+  const email = rawValue(form, 'sure')
+  return email === '' ? form : { ...form, email }
 }
 
 /** Programs, and pages of earlier releases, do not send `ask`: nobody there could answer. */
-export const questionOf = (raw: RawForm, email: string): EmailDoubt | undefined =>
-  typed(raw, 'ask') === '' ? undefined : doubtOf(email)
+export const findEmailTypoToConfirm = (form: RawForm, email: string): EmailTypo | undefined =>
+  rawValue(form, 'ask') === '' ? undefined : detectEmailTypo(email)
 
-export const askAbout = ({ email, meant }: EmailDoubt): FieldErrors => ({
+export const toEmailTypoErrors = ({ email, suggestion }: EmailTypo): FieldErrors => ({
   email:
-    meant === undefined
+    suggestion === undefined
       ? { key: 'email.incomplete', params: { email } }
-      : { key: 'email.meant', params: { email: meant } }
+      : { key: 'email.meant', params: { email: suggestion } }
 })

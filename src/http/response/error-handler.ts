@@ -1,94 +1,94 @@
 import type { FastifyError, FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import {
   AppError,
-  badRequest,
-  itemGone,
-  listClosed,
-  listGone,
-  methodNotAllowed,
-  notFound,
-  unsupportedMedia
+  badRequestError,
+  itemNotFoundError,
+  listNotAccessibleError,
+  methodNotAllowedError,
+  notFoundError,
+  ownListNotFoundError,
+  unsupportedMediaTypeError
 } from '../../shared/errors.ts'
-import { type FormField, type RawForm, typed } from '../../shared/form-schema.ts'
-import { isForeign } from '../auth/csrf.ts'
+import { type FormField, type RawForm, rawValue } from '../../shared/form-schema.ts'
+import { isCrossSite } from '../auth/csrf.ts'
 import { listExists } from '../auth/list-access.ts'
-import type { FloodLog } from '../logging/log-throttle.ts'
-import { translateFor, wantsJson } from '../request/language.ts'
-import { localPath, pageOfForm } from '../request/local-path.ts'
-import { isFile } from '../request/uploads.ts'
+import type { LogThrottle } from '../logging/log-throttle.ts'
+import { getRequestTranslator, wantsJson } from '../request/language.ts'
+import { findFormPagePath, toSafeLocalPath } from '../request/local-path.ts'
+import { isNonEmptyUpload } from '../request/uploads.ts'
 
 /** Whatever went wrong, as an error meant for the person at the other end. */
 export function toAppError(error: unknown): AppError {
   if (error instanceof AppError) return error
   const { statusCode = 500 } = error as Partial<FastifyError>
   if (statusCode === 413) return new AppError('too_large', 413, 'tooLarge')
-  if (statusCode === 415) return unsupportedMedia()
-  if (statusCode === 404) return notFound()
-  if (statusCode >= 400 && statusCode < 500) return badRequest()
+  if (statusCode === 415) return unsupportedMediaTypeError()
+  if (statusCode === 404) return notFoundError()
+  if (statusCode >= 400 && statusCode < 500) return badRequestError()
   return new AppError('internal', 500, 'internal', { cause: error })
 }
 
 /** Logs the server's own failures. Those of an outage are counted instead of logged one by one. */
-export function failureLog(flood: FloodLog): (raw: unknown, request: FastifyRequest) => AppError {
+export function createFailureLogger(logThrottled: LogThrottle): (raw: unknown, request: FastifyRequest) => AppError {
   return (raw, request) => {
     const error = toAppError(raw)
-    request.refusal = error.code
+    request.errorCode = error.code
     const write = () => request.log.error({ err: error.cause ?? raw, code: error.code }, 'failed')
     if (error.statusCode === 503 || error.statusCode === 504) {
       // Without a cause nothing failed: there was too much to do.
-      if (error.cause !== undefined) flood(error.code, write)
+      if (error.cause !== undefined) logThrottled(error.code, write)
     } else if (error.statusCode >= 500) write()
     return error
   }
 }
 
-export function errorPages(app: FastifyInstance, { flood }: { flood: FloodLog }): void {
-  const noteFailure = failureLog(flood)
+export function registerErrorPages(app: FastifyInstance, { logThrottled }: { logThrottled: LogThrottle }): void {
+  const logFailure = createFailureLogger(logThrottled)
   app.setErrorHandler(async (raw, request, reply) => {
-    const error = noteFailure(raw, request)
+    const error = logFailure(raw, request)
     const isMissing = error.page === 'notFound' || error.page === 'itemGone'
-    return answerError(isMissing && isOfList(request) ? await explainNotFound(request) : error, request, reply)
+    return sendError(isMissing && isListRoute(request) ? await explainNotFound(request) : error, request, reply)
   })
 
   app.setNotFoundHandler(async (request, reply) => {
-    const allowed = allowedMethods(app, request)
-    if (allowed.length === 0) return answerError(notFound(), request, reply)
+    const allowed = getAllowedMethods(app, request)
+    if (allowed.length === 0) return sendError(notFoundError(), request, reply)
     reply.header('allow', allowed.join(', '))
-    return answerError(methodNotAllowed(), request, reply)
+    return sendError(methodNotAllowedError(), request, reply)
   })
 }
 
-const isOfList = ({ routeOptions }: FastifyRequest) => /^\/(listas\/:list|carrinho)/.test(routeOptions.url ?? '')
+const isListRoute = ({ routeOptions }: FastifyRequest) => /^\/(listas\/:list|carrinho)/.test(routeOptions.url ?? '')
 
 /** Says what is missing. That may be the list itself, deleted or no longer shared while a tab had it open. */
 async function explainNotFound(request: FastifyRequest): Promise<AppError> {
   // `list` is not set if the URL names none.
   const { list }: Partial<FastifyRequest> = request
-  if (!list || list.isForeign) return listClosed()
+  if (!list || list.isForeign) return listNotAccessibleError()
   // The status is right even if this query fails.
   const exists = await listExists(request).catch(() => true)
-  if (!exists) return list.role === 'owner' ? listGone() : listClosed()
-  return request.routeOptions.url?.includes('/artigo/:item') ? itemGone() : notFound()
+  if (!exists) return list.role === 'owner' ? ownListNotFoundError() : listNotAccessibleError()
+  return request.routeOptions.url?.includes('/artigo/:item') ? itemNotFoundError() : notFoundError()
 }
 
 const METHODS = ['GET', 'HEAD', 'POST'] as const
 
-function allowedMethods(app: FastifyInstance, request: FastifyRequest): string[] {
+function getAllowedMethods(app: FastifyInstance, request: FastifyRequest): string[] {
   const path = request.url.split('?', 1)[0] ?? '/'
   return METHODS.filter(method => app.hasRoute({ method, url: path }))
 }
 
-async function answerError(error: AppError, request: FastifyRequest, reply: FastifyReply): Promise<unknown> {
-  const t = translateFor(request)
+async function sendError(error: AppError, request: FastifyRequest, reply: FastifyReply): Promise<unknown> {
+  const t = getRequestTranslator(request)
   reply.status(error.statusCode).headers(error.headers)
   // An asset that is not there comes here from outside the site, where there are no pages.
-  if (typeof reply.page !== 'function') return answerBarely(error, request, reply)
+  if (typeof reply.page !== 'function') return sendPlainError(error, request, reply)
   if (error.retryAfterSeconds !== undefined) reply.header('retry-after', error.retryAfterSeconds)
   if (wantsJson(request)) {
     reply.header('cache-control', 'no-store')
     // Scripts send again with a fresh token, as people do with the page below.
-    const fresh = error.code === 'csrf' && !isForeign(request) ? { csrfToken: reply.formToken() } : {}
-    return reply.send({ error: error.code, message: t(error.text, error.params), requestId: request.id, ...fresh })
+    const freshToken = error.code === 'csrf' && !isCrossSite(request) ? { csrfToken: reply.formToken() } : {}
+    return reply.send({ error: error.code, message: t(error.text, error.params), requestId: request.id, ...freshToken })
   }
   const page = {
     status: error.statusCode,
@@ -97,13 +97,13 @@ async function answerError(error: AppError, request: FastifyRequest, reply: Fast
     requestId: request.id,
     retryAfterSeconds: error.retryAfterSeconds ?? null
   }
-  const form = request.method === 'POST' ? resendForm(error, request) : undefined
+  const form = request.method === 'POST' ? buildResendForm(error, request) : undefined
   if (form !== undefined) {
-    const mayResendItself = error.code !== 'csrf' && !form?.fields.some(field => field.isSecret)
+    const canAutoResend = error.code !== 'csrf' && !form?.fields.some(field => field.isSecret)
     return reply.page('errors/resend', {
       ...page,
       form,
-      retryAfterSeconds: mayResendItself ? page.retryAfterSeconds : null
+      retryAfterSeconds: canAutoResend ? page.retryAfterSeconds : null
     })
   }
   return reply.page('errors/error', {
@@ -111,17 +111,19 @@ async function answerError(error: AppError, request: FastifyRequest, reply: Fast
     retryAfterSeconds: request.method === 'GET' ? page.retryAfterSeconds : null,
     backTo: ['listGone', 'listClosed', 'itemGone'].includes(error.page)
       ? '/listas/'
-      : (pageOfFile(error, request) ?? '/')
+      : (findUploadPage(error, request) ?? '/')
   })
 }
 
 /** No page can hold a file for another try: it has to be chosen again, where that was done. */
-const pageOfFile = ({ statusCode }: AppError, request: FastifyRequest): string | undefined =>
-  request.routeOptions.config.holdsFile && statusCode !== 404 && !isForeign(request) ? pageOfForm(request) : undefined
+const findUploadPage = ({ statusCode }: AppError, request: FastifyRequest): string | undefined =>
+  request.routeOptions.config.hasFileUpload && statusCode !== 404 && !isCrossSite(request)
+    ? findFormPagePath(request)
+    : undefined
 
 /** Where there is nothing to make a page with: the same words, and a way back. */
-export function answerBarely(error: AppError, request: FastifyRequest, reply: FastifyReply): FastifyReply {
-  const t = translateFor(request)
+export function sendPlainError(error: AppError, request: FastifyRequest, reply: FastifyReply): FastifyReply {
+  const t = getRequestTranslator(request)
   // An asset that is not there may be there once this server is of the release whose page names it.
   reply.code(error.statusCode).headers(error.headers).header('cache-control', 'no-store')
   if (!request.headers.accept?.includes('text/html')) {
@@ -149,21 +151,21 @@ interface ResendForm {
  * What was typed, to be sent again with one press: after an expired form, at a rate limit, or while the database is away. Null
  * where another site may have written it, undefined where sending again is no answer.
  */
-function resendForm(error: AppError, request: FastifyRequest): ResendForm | null | undefined {
+function buildResendForm(error: AppError, request: FastifyRequest): ResendForm | null | undefined {
   if (error.code !== 'csrf' && ![429, 503, 504].includes(error.statusCode)) return undefined
-  const { form, holdsFile } = request.routeOptions.config
+  const { form, hasFileUpload } = request.routeOptions.config
   // What was typed in the place of a file can be held, the file cannot.
-  if (holdsFile && !(form && request.body && !Object.values(request.body).some(isFile))) return undefined
-  if (isForeign(request)) return null
+  if (hasFileUpload && !(form && request.body && !Object.values(request.body).some(isNonEmptyUpload))) return undefined
+  if (isCrossSite(request)) return null
   if (typeof request.body !== 'object' || request.body === null) return null
   const body = request.body as RawForm
   const fields = Object.values(form?.fields ?? {}).filter(({ name }) => typeof body[name] === 'string')
-  const shown = fields.filter(({ isSecret }) => !isSecret)
+  const visibleFields = fields.filter(({ isSecret }) => !isSecret)
   return {
-    action: localPath(request.url.split('?', 1)[0]) ?? '/',
-    enctype: holdsFile ? 'multipart/form-data' : 'application/x-www-form-urlencoded',
+    action: toSafeLocalPath(request.url.split('?', 1)[0]) ?? '/',
+    enctype: hasFileUpload ? 'multipart/form-data' : 'application/x-www-form-urlencoded',
     fields,
-    values: Object.fromEntries(shown.map(({ name }) => [name, typed(body, name)])),
+    values: Object.fromEntries(visibleFields.map(({ name }) => [name, rawValue(body, name)])),
     hidden: [...(form?.hidden ?? []), ...(form?.repeated ?? [])].flatMap(name =>
       [body[name]]
         .flat()

@@ -1,14 +1,14 @@
-import { MAX_TOKENS } from '../../accounts/tokens/service.ts'
-import type { MessageKey, Params } from '../../i18n/index.ts'
+import { MAX_TOKENS_PER_ACCOUNT } from '../../accounts/tokens/service.ts'
+import type { MessageKey, MessageParams } from '../../i18n/index.ts'
 import { MAX_QUANTITY } from '../../lists/items/quantity.ts'
 import { MAX_ITEMS } from '../../lists/items/service.ts'
-import { MAX_JOINED, MAX_LISTS, MAX_WITH_DELETED } from '../../lists/limits.ts'
-import { MAX_OF_ACCOUNT, MAX_OF_ITEM } from '../../lists/pictures/hashes.ts'
+import { MAX_JOINED_LISTS, MAX_LISTS, MAX_LISTS_WITH_DELETED } from '../../lists/limits.ts'
+import { MAX_PICTURES_PER_ACCOUNT, MAX_PICTURES_PER_ITEM } from '../../lists/pictures/hashes.ts'
 import { MAX_INVITATIONS, MAX_MEMBERS } from '../../lists/sharing/invitations.ts'
 import { MAX_SHOPS } from '../../lists/shops/service.ts'
 import { Problem, type ProblemCode } from '../api/problem.ts'
 
-export interface RefusalTexts {
+export interface ErrorMapEntry {
   /** What the API answers; problem.ts has its status and texts. None where it cannot come to this. */
   problem?: ProblemCode
   /** What pages answer programs, with the status 409. */
@@ -16,11 +16,11 @@ export interface RefusalTexts {
   /** What pages tell people. */
   key?: MessageKey
   /** Values for the placeholders in both texts. */
-  params?: Params
+  params?: MessageParams
 }
 
 /** Why a rule did nothing: what pages and the API say of it. A reason without an `error` is a page that does not exist. */
-export const refusals = {
+export const ERROR_MAP = {
   noList: { problem: 'not_found' },
   notThere: { problem: 'not_found' },
   nothing: { problem: 'not_found' },
@@ -43,34 +43,34 @@ export const refusals = {
     problem: 'deleted_lists_full',
     error: 'too_many_deleted_lists',
     key: 'lists.tooManyDeleted',
-    params: { max: MAX_WITH_DELETED }
+    params: { max: MAX_LISTS_WITH_DELETED }
   },
   tooManyJoined: {
     problem: 'joined_lists_full',
     error: 'too_many_joined_lists',
     key: 'sharing.tooManyJoined',
-    params: { max: MAX_JOINED }
+    params: { max: MAX_JOINED_LISTS }
   },
   heirFull: { error: 'heir_full', key: 'sharing.heirFull' },
   tooManyShops: { problem: 'shops_full', error: 'too_many_shops', key: 'shops.tooMany', params: { max: MAX_SHOPS } },
-  tooManyTokens: { error: 'tokens_full', key: 'tokens.full', params: { max: MAX_TOKENS } },
+  tooManyTokens: { error: 'tokens_full', key: 'tokens.full', params: { max: MAX_TOKENS_PER_ACCOUNT } },
   tooManyPictures: {
     problem: 'item_pictures_full',
     error: 'too_many',
     key: 'picture.tooMany',
-    params: { max: MAX_OF_ITEM }
+    params: { max: MAX_PICTURES_PER_ITEM }
   },
   accountFull: {
     problem: 'account_pictures_full',
     error: 'account_full',
     key: 'picture.accountFull',
-    params: { max: MAX_OF_ACCOUNT }
+    params: { max: MAX_PICTURES_PER_ACCOUNT }
   },
   ownerFull: {
     problem: 'account_pictures_full',
     error: 'account_full',
     key: 'picture.ownerFull',
-    params: { max: MAX_OF_ACCOUNT }
+    params: { max: MAX_PICTURES_PER_ACCOUNT }
   },
   used: { problem: 'invitation_closed', error: 'used', key: 'invited.used' },
   revoked: { problem: 'invitation_closed', error: 'revoked', key: 'invited.revoked' },
@@ -92,17 +92,17 @@ export const refusals = {
   tooOld: { problem: 'too_old', error: 'too_old', key: 'history.refused.tooOld' },
   overtaken: { problem: 'overtaken', error: 'overtaken', key: 'history.refused.overtaken' },
   moved: { problem: 'moved', error: 'moved', key: 'history.refused.moved' }
-} as const satisfies Record<string, RefusalTexts>
+} as const satisfies Record<string, ErrorMapEntry>
 
-export type Reason = keyof typeof refusals
+export type RejectionReason = keyof typeof ERROR_MAP
 
 /** Values for the placeholders in a problem's texts. */
-export const paramsOf = (code: ProblemCode): Params =>
-  Object.values<RefusalTexts>(refusals).find(({ problem }) => problem === code)?.params ?? {}
+export const getProblemParams = (code: ProblemCode): MessageParams =>
+  Object.values<ErrorMapEntry>(ERROR_MAP).find(({ problem }) => problem === code)?.params ?? {}
 
 /** What the API answers. @param current how it is now, for who did not know */
-export function refusal(reason: Reason, current?: object): Problem {
-  const { problem, params }: RefusalTexts = refusals[reason]
+export function problemForReason(reason: RejectionReason, current?: object): Problem {
+  const { problem, params }: ErrorMapEntry = ERROR_MAP[reason]
   if (problem === undefined) throw new Error(`${reason} is no answer of the API`)
   return new Problem(problem, { ...(params && { params }), ...(current && { current }) })
 }

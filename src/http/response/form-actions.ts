@@ -1,52 +1,55 @@
 import type { FastifyReply, FastifyRequest } from 'fastify'
-import type { MessageKey, Params } from '../../i18n/index.ts'
-import { digest } from '../../shared/crypto.ts'
-import { notFound } from '../../shared/errors.ts'
-import { type RawForm, typed } from '../../shared/form-schema.ts'
-import { fieldsOf } from '../request/body-parser.ts'
-import { translateFor, wantsJson } from '../request/language.ts'
-import { type Reason, type RefusalTexts, refusals } from './error-map.ts'
-import { respond, type Wrong } from './respond.ts'
+import type { MessageKey, MessageParams } from '../../i18n/index.ts'
+import { computeDigest } from '../../shared/crypto.ts'
+import { notFoundError } from '../../shared/errors.ts'
+import { type RawForm, rawValue } from '../../shared/form-schema.ts'
+import { getFormBody } from '../request/body-parser.ts'
+import { getRequestTranslator, wantsJson } from '../request/language.ts'
+import { ERROR_MAP, type ErrorMapEntry, type RejectionReason } from './error-map.ts'
+import { type FormErrors, respond } from './respond.ts'
 
 /** What the buttons and forms of pages have in common. */
 
 /** The key of one action. A page has a single key, so the key of an action is made of that and of what the action does. */
-export const pageKey = (fields: RawForm, ...what: (string | number)[]): string | undefined => {
-  const operation = typed(fields, 'operation')
-  return operation === '' ? undefined : digest(operation, ...what)
+export const formIdempotencyKey = (fields: RawForm, ...actionParts: (string | number)[]): string | undefined => {
+  const operation = rawValue(fields, 'operation')
+  return operation === '' ? undefined : computeDigest(operation, ...actionParts)
 }
 
 /** Only the browser's outbox names its account. Two of its tabs may send the same request, in any order with later ones. */
 export const isFromOutbox = ({ headers }: FastifyRequest): boolean => headers['x-account'] !== undefined
 
 /** The key of a request that has one of its own, as those of the outbox do. */
-export const operationOf = (request: FastifyRequest): string | undefined =>
-  typed(fieldsOf(request), 'operation') || undefined
+export const getRequestIdempotencyKey = (request: FastifyRequest): string | undefined =>
+  rawValue(getFormBody(request), 'operation') || undefined
 
 /** Looks up the code and text of a refusal; `own` replaces the text. @throws AppError not_found */
-function sayWhy(reason: Reason, own: MessageKey | undefined): { error: string; key: MessageKey; params?: Params } {
-  const { error, key, params }: RefusalTexts = refusals[reason]
-  if (error === undefined || key === undefined) throw notFound()
-  return { error, key: own ?? key, ...(params && { params }) }
+function describeRejection(
+  reason: RejectionReason,
+  overrideKey: MessageKey | undefined
+): { error: string; key: MessageKey; params?: MessageParams } {
+  const { error, key, params }: ErrorMapEntry = ERROR_MAP[reason]
+  if (error === undefined || key === undefined) throw notFoundError()
+  return { error, key: overrideKey ?? key, ...(params && { params }) }
 }
 
 /** A button did nothing: people read why on the page `goTo`, programs get a 409. @throws AppError not_found */
-export function refuseButton(
+export function rejectAction(
   request: FastifyRequest,
   reply: FastifyReply,
-  reason: Reason,
-  { goTo, key: own }: { goTo: string; key?: MessageKey }
+  reason: RejectionReason,
+  { redirectTo, key: overrideKey }: { redirectTo: string; key?: MessageKey }
 ): unknown {
-  const { error, key, params } = sayWhy(reason, own)
+  const { error, key, params } = describeRejection(reason, overrideKey)
   if (wantsJson(request)) {
-    const message = translateFor(request)(key, params)
+    const message = getRequestTranslator(request)(key, params)
     return respond(request, reply, { status: 409, error, message, page: async () => message })
   }
-  return respond(request, reply, { goTo, flash: { kind: 'error', key, ...(params && { params }) } })
+  return respond(request, reply, { redirectTo, flash: { kind: 'error', key, ...(params && { params }) } })
 }
 
-interface RefusedForm {
-  page: (wrong: Wrong) => Promise<unknown>
+interface RejectFormOptions {
+  page: (errors: FormErrors) => Promise<unknown>
   /** The field that the reason is shown at, by its name; without one it is said of the whole form. */
   field?: string
   key?: MessageKey
@@ -54,17 +57,19 @@ interface RefusedForm {
 }
 
 /** A form did nothing: people get it again with the reason, programs a 409. @throws AppError not_found */
-export function refuseForm(
+export function rejectForm(
   request: FastifyRequest,
   reply: FastifyReply,
-  reason: Reason,
-  { page, field, key: own, json }: RefusedForm
+  reason: RejectionReason,
+  { page, field, key: overrideKey, json }: RejectFormOptions
 ): unknown {
-  const { error, key, params } = sayWhy(reason, own)
-  const said = { key, ...(params && { params }) }
+  const { error, key, params } = describeRejection(reason, overrideKey)
+  const fieldError = { key, ...(params && { params }) }
   return respond(request, reply, {
     ...{ status: 409, error, page },
     ...(json && { json }),
-    ...(field === undefined ? { message: translateFor(request)(key, params) } : { errors: { [field]: said } })
+    ...(field === undefined
+      ? { message: getRequestTranslator(request)(key, params) }
+      : { errors: { [field]: fieldError } })
   })
 }

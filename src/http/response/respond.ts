@@ -1,28 +1,35 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { Config } from '../../config/config.ts'
-import { isMessageKey, type Said, type Translate, textOf } from '../../i18n/index.ts'
+import { isMessageKey, type MessageDescriptor, type Translate, translateMessage } from '../../i18n/index.ts'
 import type { FieldErrors } from '../../shared/form-schema.ts'
-import { clearCookie, createSigner, keysFor, ownValues, type Signer, setCookie } from '../request/cookies.ts'
-import { translateFor, wantsJson } from '../request/language.ts'
+import {
+  clearCookie,
+  createSigner,
+  deriveSigningKeys,
+  type Signer,
+  setCookie,
+  trustedCookieValues
+} from '../request/cookies.ts'
+import { getRequestTranslator, wantsJson } from '../request/language.ts'
 
 /** What is wrong with a form, in the reader's language. */
-export interface Wrong {
+export interface FormErrors {
   /** By the fields' names. */
   errors: Record<string, string>
   formError: string | null
 }
 
-export const nothingWrong: Wrong = { errors: {}, formError: null }
+export const NO_ERRORS: FormErrors = { errors: {}, formError: null }
 
 /** There is something to see. Without `json` programs get the page. */
-interface Shown {
+interface PageOutcome {
   page: () => Promise<unknown>
   json?: () => unknown
 }
 
 /** Something was done: people go on to a page. Without `json` programs do, too. */
-interface Done {
-  goTo: string
+interface RedirectOutcome {
+  redirectTo: string
   flash?: Flash
   /** The answer to programs, and its status where that is not 200. */
   json?: object
@@ -30,7 +37,7 @@ interface Done {
 }
 
 /** Nothing was done: people get the form again, and are told why. */
-interface Refused {
+interface RejectedOutcome {
   status: number
   /** A stable code for programs. */
   error: string
@@ -40,33 +47,38 @@ interface Refused {
   retryAfterSeconds?: number
   /** What programs get beside it. */
   json?: object
-  page: (wrong: Wrong) => Promise<unknown>
+  page: (errors: FormErrors) => Promise<unknown>
 }
 
-type Answer = Shown | Done | Refused
+type RouteOutcome = PageOutcome | RedirectOutcome | RejectedOutcome
 
 /** Answers a request: HTML for people, JSON for programs. A handler returns what this returns. */
-export function respond(request: FastifyRequest, reply: FastifyReply, outcome: Answer): unknown {
-  const toProgram = wantsJson(request)
-  if ('error' in outcome) return refuse(request, reply, outcome, toProgram)
-  if (toProgram && outcome.json !== undefined) {
+export function respond(request: FastifyRequest, reply: FastifyReply, outcome: RouteOutcome): unknown {
+  const isJson = wantsJson(request)
+  if ('error' in outcome) return sendRejection(request, reply, outcome, isJson)
+  if (isJson && outcome.json !== undefined) {
     reply.header('cache-control', 'no-store')
-    if (!('goTo' in outcome)) return outcome.json()
-    const offered = outcome.flash?.action
-    const action = offered && { action: actionIn(translateFor(request), offered) }
+    if (!('redirectTo' in outcome)) return outcome.json()
+    const flashAction = outcome.flash?.action
+    const action = flashAction && { action: translateFlashAction(getRequestTranslator(request), flashAction) }
     return reply.status(outcome.status ?? 200).send({ ...outcome.json, ...action })
   }
-  if (!('goTo' in outcome)) return outcome.page()
+  if (!('redirectTo' in outcome)) return outcome.page()
   if (outcome.flash) setFlash(reply, outcome.flash)
-  return reply.redirect(outcome.goTo, 303)
+  return reply.redirect(outcome.redirectTo, 303)
 }
 
-function refuse(request: FastifyRequest, reply: FastifyReply, refused: Refused, toProgram: boolean): unknown {
-  const { status, error, errors = {}, message = null, retryAfterSeconds, json, page } = refused
+function sendRejection(
+  request: FastifyRequest,
+  reply: FastifyReply,
+  outcome: RejectedOutcome,
+  isJson: boolean
+): unknown {
+  const { status, error, errors = {}, message = null, retryAfterSeconds, json, page } = outcome
   reply.status(status)
   if (retryAfterSeconds !== undefined) reply.header('retry-after', retryAfterSeconds)
   const fields = translateErrors(request, errors)
-  if (!toProgram) return page({ errors: fields, formError: message })
+  if (!isJson) return page({ errors: fields, formError: message })
   reply.header('cache-control', 'no-store')
   // Programs send again with a fresh token, as people do with the form that they get.
   return reply.send({
@@ -80,14 +92,14 @@ function refuse(request: FastifyRequest, reply: FastifyReply, refused: Refused, 
 
 /** Field errors in the reader's language, as the templates and JSON answers carry them. */
 function translateErrors(request: FastifyRequest, errors: FieldErrors): Record<string, string> {
-  const t = translateFor(request)
+  const t = getRequestTranslator(request)
   const texts: Record<string, string> = {}
   for (const [field, error] of Object.entries(errors)) if (error) texts[field] = t(error.key, error.params)
   return texts
 }
 
 const FLASH_COOKIE = 'carrinho_flash'
-const SHOWN_WITHIN_S = 60
+const FLASH_MAX_AGE_SECONDS = 60
 
 declare module 'fastify' {
   interface FastifyInstance {
@@ -96,13 +108,13 @@ declare module 'fastify' {
 }
 
 /** A button beside a message. It posts one field, such as `step=7:1000` to `/carrinho/quantidade`, with a token and a key. */
-export interface FlashAction extends Said {
+export interface FlashAction extends MessageDescriptor {
   path: string
   name: string
   value: string
 }
 
-export interface Flash extends Said {
+export interface Flash extends MessageDescriptor {
   kind: 'success' | 'info' | 'error'
   /** The change that was made, and where it can be taken back. */
   undo?: { path: string; version: number }
@@ -111,31 +123,31 @@ export interface Flash extends Said {
 }
 
 /** Messages for the next page, in a signed cookie: any web server may be the one that shows it. */
-export function flashes(app: FastifyInstance, { config }: { config: Config }): void {
-  app.decorate('flashSigner', createSigner(keysFor('flash', config.sessionSecrets)))
+export function registerFlashMessages(app: FastifyInstance, { config }: { config: Config }): void {
+  app.decorate('flashSigner', createSigner(deriveSigningKeys('flash', config.sessionSecrets)))
 }
 
 /** A message's button as pages and scripts have it. */
-export const actionIn = (t: Translate, action: FlashAction) => {
+export const translateFlashAction = (t: Translate, action: FlashAction) => {
   const { path, name, value } = action
-  return { text: textOf(t, action), path, name, value }
+  return { text: translateMessage(t, action), path, name, value }
 }
 
 export function setFlash(reply: FastifyReply, flash: Flash): void {
   const text = Buffer.from(JSON.stringify(flash)).toString('base64url')
-  setCookie(reply, FLASH_COOKIE, `${text}.${reply.server.flashSigner.sign(text)}`, SHOWN_WITHIN_S)
+  setCookie(reply, FLASH_COOKIE, `${text}.${reply.server.flashSigner.sign(text)}`, FLASH_MAX_AGE_SECONDS)
 }
 
 /** The message, once. One that none of our secrets signed is another site's on this host, and stays. */
 export function takeFlash(request: FastifyRequest, reply: FastifyReply): Flash | undefined {
-  for (const value of ownValues(request, FLASH_COOKIE)) {
+  for (const value of trustedCookieValues(request, FLASH_COOKIE)) {
     const [text = '', signature = ''] = value.split('.')
-    if (request.server.flashSigner.signedBy(text, signature) === undefined) continue
+    if (request.server.flashSigner.findSigningKey(text, signature) === undefined) continue
     clearCookie(reply, FLASH_COOKIE)
     const flash = JSON.parse(Buffer.from(text, 'base64url').toString()) as Flash
     // An older release may have signed it, and known other messages.
-    const said = [flash, ...(flash.also ?? []), ...(flash.action ? [flash.action] : [])]
-    return said.every(({ key }) => isMessageKey(key)) ? flash : undefined
+    const messages = [flash, ...(flash.also ?? []), ...(flash.action ? [flash.action] : [])]
+    return messages.every(({ key }) => isMessageKey(key)) ? flash : undefined
   }
   return undefined
 }

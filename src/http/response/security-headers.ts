@@ -20,7 +20,7 @@ export const SECURITY_HEADERS = {
 const YEAR_SECONDS = 365 * 24 * 60 * 60
 
 /** For answers over TLS: what a browser shall remember of it. */
-export const STRICT_TRANSPORT: Record<Config['hsts'], string | undefined> = {
+export const HSTS_HEADER_VALUES: Record<Config['hsts'], string | undefined> = {
   off: undefined,
   on: `max-age=${YEAR_SECONDS}`,
   subdomains: `max-age=${YEAR_SECONDS}; includeSubDomains`

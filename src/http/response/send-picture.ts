@@ -1,7 +1,7 @@
 import type { FastifyReply, FastifyRequest } from 'fastify'
 
 /** Whatever it is, it runs nothing and is nothing but a picture. */
-const HEADERS = {
+const PICTURE_HEADERS = {
   'content-type': 'image/jpeg',
   'content-security-policy': "default-src 'none'; base-uri 'none'; frame-ancestors 'none'; sandbox",
   'content-disposition': 'inline; filename="carrinho.jpg"',
@@ -10,7 +10,7 @@ const HEADERS = {
   'accept-ranges': 'bytes'
 }
 
-export const tagOf = (hash: string): string => `"${hash}"`
+export const formatPictureEtag = (hash: string): string => `"${hash}"`
 
 /**
  * A picture that its owner asked for, or the part of it that is wanted. Where it has nothing of that, `tooFar` may throw; it
@@ -21,34 +21,34 @@ export function sendJpeg(
   reply: FastifyReply,
   hash: string,
   content: Uint8Array,
-  tooFar?: (contentRange: string) => never
+  onUnsatisfiableRange?: (contentRange: string) => never
 ): FastifyReply {
-  const tag = tagOf(hash)
+  const etag = formatPictureEtag(hash)
   const { range, 'if-range': ifRange } = request.headers
-  const part =
-    range === undefined || (ifRange !== undefined && ifRange !== tag) ? undefined : parseRange(range, content.length)
-  if (part === 'none') {
-    const all = `bytes */${content.length}`
-    tooFar?.(all)
-    const headers = { ...HEADERS, etag: tag, 'content-range': all, 'content-length': 0 }
+  const byteRange =
+    range === undefined || (ifRange !== undefined && ifRange !== etag) ? undefined : parseRange(range, content.length)
+  if (byteRange === 'none') {
+    const contentRange = `bytes */${content.length}`
+    onUnsatisfiableRange?.(contentRange)
+    const headers = { ...PICTURE_HEADERS, etag: etag, 'content-range': contentRange, 'content-length': 0 }
     return reply.status(416).headers(headers).send()
   }
-  reply.headers({ ...HEADERS, etag: tag })
-  if (part === undefined) return reply.send(asBuffer(content))
-  reply.status(206).header('content-range', `bytes ${part.from}-${part.to}/${content.length}`)
-  return reply.send(asBuffer(content.subarray(part.from, part.to + 1)))
+  reply.headers({ ...PICTURE_HEADERS, etag: etag })
+  if (byteRange === undefined) return reply.send(toBuffer(content))
+  reply.status(206).header('content-range', `bytes ${byteRange.from}-${byteRange.to}/${content.length}`)
+  return reply.send(toBuffer(content.subarray(byteRange.from, byteRange.to + 1)))
 }
 
 /** Answers 304: the browser has this picture already. */
-export const sendKnown = (reply: FastifyReply, hash: string): FastifyReply => {
-  const { 'content-type': _, ...headers } = HEADERS
+export const sendPictureNotModified = (reply: FastifyReply, hash: string): FastifyReply => {
+  const { 'content-type': _, ...headers } = PICTURE_HEADERS
   return reply
     .status(304)
-    .headers({ ...headers, etag: tagOf(hash) })
+    .headers({ ...headers, etag: formatPictureEtag(hash) })
     .send()
 }
 
-const asBuffer = ({ buffer, byteOffset, length }: Uint8Array) => Buffer.from(buffer, byteOffset, length)
+const toBuffer = ({ buffer, byteOffset, length }: Uint8Array) => Buffer.from(buffer, byteOffset, length)
 
 /** One range, both ends included; `none`: it has nothing of that. Undefined, for several or for what is none: send it whole. */
 function parseRange(header: string, size: number): { from: number; to: number } | 'none' | undefined {

@@ -2,19 +2,19 @@ import { randomUUID } from 'node:crypto'
 import { type OutgoingMessage, STATUS_CODES } from 'node:http'
 import type { Socket } from 'node:net'
 import type { FastifyBaseLogger } from 'fastify'
-import type { FloodLog } from '../logging/log-throttle.ts'
+import type { LogThrottle } from '../logging/log-throttle.ts'
 import { SECURITY_HEADERS } from './security-headers.ts'
 
 interface ClientError extends Error {
   code?: string
 }
 
-const statusOf = (code: string | undefined): 400 | 408 | 431 => {
+const getStatus = (code: string | undefined): 400 | 408 | 431 => {
   if (code === 'ERR_HTTP_REQUEST_TIMEOUT') return 408
   return code === 'HPE_HEADER_OVERFLOW' ? 431 : 400
 }
 
-const SAID = {
+const ERROR_BODIES = {
   400: { error: 'bad_request' },
   408: { error: 'too_slow' },
   // Whoever sees this in a browser can do something about it, and nobody else can.
@@ -24,31 +24,35 @@ const SAID = {
   }
 }
 
-interface Parts {
+interface SocketErrorDeps {
   serverName: string
   log: FastifyBaseLogger
-  flood: FloodLog
+  logThrottled: LogThrottle
 }
 
 /** What Node refuses before there is a request: one that came too slowly, is too large in its headers, or is no HTTP. */
-export function answerSocketError(error: ClientError, socket: Socket, { serverName, log, flood }: Parts): void {
+export function handleSocketError(
+  error: ClientError,
+  socket: Socket,
+  { serverName, log, logThrottled }: SocketErrorDeps
+): void {
   if (error.code === 'ECONNRESET' || socket.destroyed) return
   // Browsers open connections ahead, and would take an answer for that of the request they send next.
   if (socket.bytesRead === 0) {
     socket.destroy()
     return
   }
-  const status = statusOf(error.code)
-  const line = { status, code: error.code, address: socket.remoteAddress }
-  flood(`${status} ${error.code}`, () => log.info(line, 'refused at the socket'))
+  const status = getStatus(error.code)
+  const fields = { status, code: error.code, address: socket.remoteAddress }
+  logThrottled(`${status} ${error.code}`, () => log.info(fields, 'refused at the socket'))
   // After the head of another answer it would be taken for a part of that.
-  const answering = (socket as Socket & { _httpMessage?: OutgoingMessage })._httpMessage
-  if (!socket.writable || answering?.headersSent) {
+  const pendingResponse = (socket as Socket & { _httpMessage?: OutgoingMessage })._httpMessage
+  if (!socket.writable || pendingResponse?.headersSent) {
     socket.destroy()
     return
   }
   const requestId = randomUUID()
-  const body = JSON.stringify({ ...SAID[status], requestId })
+  const body = JSON.stringify({ ...ERROR_BODIES[status], requestId })
   const headers = {
     ...SECURITY_HEADERS,
     'x-served-by': serverName,

@@ -2,25 +2,25 @@ import { readdirSync } from 'node:fs'
 import view from '@fastify/view'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import nunjucks from 'nunjucks'
-import type { Lifecycle } from '../../cluster/server-state.ts'
+import type { ServerState } from '../../cluster/server-state.ts'
 import type { Config } from '../../config/config.ts'
 import {
+  createScriptTextSerializer,
+  createTimeElementFormatter,
+  getTranslatorForLanguage,
   type Language,
   languageNames,
-  languages,
-  scriptTexts,
+  SUPPORTED_LANGUAGES,
   type Translate,
-  textOf,
-  timeElement,
-  translator
+  translateMessage
 } from '../../i18n/index.ts'
-import { newKey } from '../../shared/crypto.ts'
-import { releaseFile } from '../../shared/release.ts'
-import { lastListOf } from '../auth/list-access.ts'
-import { languageOf } from '../request/language.ts'
-import { localPath, pageOfForm } from '../request/local-path.ts'
+import { generateUniqueKey } from '../../shared/crypto.ts'
+import { resolveReleasePath } from '../../shared/release.ts'
+import { findLastListId } from '../auth/list-access.ts'
+import { getRequestLanguage } from '../request/language.ts'
+import { findFormPagePath, toSafeLocalPath } from '../request/local-path.ts'
 import type { AssetNames } from './assets.ts'
-import { actionIn, type Flash, takeFlash } from './respond.ts'
+import { type Flash, takeFlash, translateFlashAction } from './respond.ts'
 
 declare module 'fastify' {
   interface FastifyReply {
@@ -72,26 +72,26 @@ export type PageName =
   | 'site/server'
 
 /** How templates are written. */
-export const SPELLING = { autoescape: true, throwOnUndefined: true, trimBlocks: true, lstripBlocks: true }
+export const NUNJUCKS_OPTIONS = { autoescape: true, throwOnUndefined: true, trimBlocks: true, lstripBlocks: true }
 
-export const VIEWS = releaseFile('views')
+export const VIEWS_FOLDER = resolveReleasePath('views')
 
 /** Returns the path of every template below views/, with forward slashes, as templates refer to each other. */
 export const listTemplates = (): string[] =>
-  readdirSync(VIEWS, { recursive: true, encoding: 'utf8' })
+  readdirSync(VIEWS_FOLDER, { recursive: true, encoding: 'utf8' })
     .filter(path => path.endsWith('.njk'))
     .map(path => path.replaceAll('\\', '/'))
 
-export async function views(
+export async function registerViews(
   app: FastifyInstance,
-  { config, lifecycle, assetNames }: { config: Config; lifecycle: Lifecycle; assetNames: AssetNames }
+  { config, serverState, assetNames }: { config: Config; serverState: ServerState; assetNames: AssetNames }
 ): Promise<void> {
   await app.register(view, {
     engine: { nunjucks },
-    templates: VIEWS,
+    templates: VIEWS_FOLDER,
     viewExt: 'njk',
     options: {
-      ...SPELLING,
+      ...NUNJUCKS_OPTIONS,
       onConfigure(env: nunjucks.Environment) {
         env.addGlobal('asset', (name: string) => {
           const hashed = assetNames.get(name)
@@ -113,8 +113,8 @@ export async function views(
 
   app.decorateReply('page', async function page(this: FastifyReply, name, data = {}) {
     const { request } = this
-    const lang = languageOf(request)
-    const t = translator(lang)
+    const lang = getRequestLanguage(request)
+    const t = getTranslatorForLanguage(lang)
     const flash = takeFlash(request, this)
     const account = request.account
     this.headers({ 'cache-control': 'no-store', link: preload })
@@ -122,55 +122,55 @@ export async function views(
       lang,
       languages: languageChoices[lang],
       t,
-      scriptTexts: scriptTextsIn[lang],
-      time: timeIn[lang],
-      path: pagePath(request),
+      scriptTexts: scriptTextsByLanguage[lang],
+      time: timeElementByLanguage[lang],
+      path: getPagePath(request),
       csrfToken: this.formToken(),
       account: account ? { id: account.id, name: account.name, email: account.email } : null,
       isSharedComputer: request.isSharedComputer,
-      server: lifecycle.serverName,
-      lastList: account && lastListOf(request, account.id) !== undefined ? '/listas/ultima' : '/carrinho/',
+      server: serverState.serverName,
+      lastList: account && findLastListId(request, account.id) !== undefined ? '/listas/ultima' : '/carrinho/',
       serverLine: config.serverLine,
       clusterPage: config.clusterPage,
       signupOpen: config.signup === 'open',
       openId,
       databaseNode: request.db.node ?? null,
-      flash: flash ? flashOnPage(flash, t) : null,
+      flash: flash ? toFlashView(flash, t) : null,
       ...data
     })
   })
 }
 
 /** A message with its buttons; that for undoing is the last one. */
-function flashOnPage(flash: Flash, t: Translate) {
+function toFlashView(flash: Flash, t: Translate) {
   const { kind, undo, action } = flash
   const actions = [
-    ...(action ? [{ ...actionIn(t, action), isUndo: false }] : []),
+    ...(action ? [{ ...translateFlashAction(t, action), isUndo: false }] : []),
     ...(undo ? [{ text: t('undo.button'), path: undo.path, name: 'version', value: undo.version, isUndo: true }] : [])
   ]
-  return { kind, text: textOf(t, flash), actions, operation: newKey() }
+  return { kind, text: translateMessage(t, flash), actions, operation: generateUniqueKey() }
 }
 
-const perLanguage = <T>(make: (language: Language) => T): Record<Language, T> => ({
-  pt: make('pt'),
-  en: make('en'),
-  es: make('es')
+const perLanguage = <T>(create: (language: Language) => T): Record<Language, T> => ({
+  pt: create('pt'),
+  en: create('en'),
+  es: create('es')
 })
 
-const scriptTextsIn = perLanguage(language => scriptTexts(translator(language)))
+const scriptTextsByLanguage = perLanguage(language => createScriptTextSerializer(getTranslatorForLanguage(language)))
 
-const timeIn = perLanguage(timeElement)
+const timeElementByLanguage = perLanguage(createTimeElementFormatter)
 
 const languageChoices = perLanguage(current =>
-  languages.map(code => ({ code, name: languageNames[code], current: code === current }))
+  SUPPORTED_LANGUAGES.map(code => ({ code, name: languageNames[code], current: code === current }))
 )
 
 /** Where the page being answered can be asked for again; the answer to a POST has its form's page. */
-function pagePath(request: FastifyRequest): string {
+function getPagePath(request: FastifyRequest): string {
   const { method, url, server, routeOptions } = request
   // A route's own path leads there; only what was added to it has to be looked at.
-  if (method === 'GET') return url === routeOptions.url ? url : (localPath(url) ?? '/')
-  const page = pageOfForm(request)
+  if (method === 'GET') return url === routeOptions.url ? url : (toSafeLocalPath(url) ?? '/')
+  const page = findFormPagePath(request)
   if (page !== undefined) return page
   const path = url.split('?', 1)[0] ?? '/'
   return server.hasRoute({ method: 'GET', url: path }) ? path : '/'

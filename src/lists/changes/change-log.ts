@@ -1,15 +1,15 @@
 import { and, eq } from 'drizzle-orm'
-import { digest, newKey } from '../../shared/crypto.ts'
-import { historyLimitReached } from '../../shared/errors.ts'
+import { computeDigest, generateUniqueKey } from '../../shared/crypto.ts'
+import { historyLimitError } from '../../shared/errors.ts'
 import type { Db, DbSession } from '../../store/db-session.ts'
-import { CalledOff } from '../../store/errors.ts'
+import { Rollback } from '../../store/errors.ts'
 import { type ChangeKind, changes } from '../../store/tables.ts'
-import { GUEST, type ListRef } from '../access.ts'
-import { type Detail, type ItemContent, readDetail } from './diff.ts'
-import { HistoryLimitReached, historyLimit } from './history-limit.ts'
-import { listRows, type OpenList } from './list-writer.ts'
+import { GUEST_ACTOR_ID, type ListRef } from '../access.ts'
+import { type ChangeDetail, type ItemContent, parseChangeDetail } from './diff.ts'
+import { createHistoryLimiter, HistoryLimitReached } from './history-limit.ts'
+import { type LockedList, listWriter } from './list-writer.ts'
 
-export interface Asked {
+export interface ChangeRequest {
   /** The account that makes the change, which need not be the owner of the list. The key is this account's. */
   actorId: number
   /** The idempotency key, at most 43 characters. */
@@ -20,27 +20,27 @@ export interface Asked {
 }
 
 /** A change as it was made. */
-export interface Made {
+export interface RecordedChange {
   listId: number
   /** Its number on that list. */
   version: number
-  detail: Detail
+  detail: ChangeDetail
 }
 
 /**
  * `done`: this request made the change. `already`: the same request made it earlier. `reused`: the key was used for another
  * request. `noList`: there is no such list. In the last two cases nothing was done.
  */
-export type Outcome<Refusal extends { status: string } = never> =
-  | ({ status: 'done' | 'already' } & Made)
+export type ChangeOutcome<Rejection extends { status: string } = never> =
+  | ({ status: 'done' | 'already' } & RecordedChange)
   | { status: 'reused' }
   | { status: 'noList' }
-  | Refusal
+  | Rejection
 
 /** What a rule did, to be recorded as a change. */
-export interface Decision {
+export interface ChangeDraft {
   kind: ChangeKind
-  detail: Detail
+  detail: ChangeDetail
   /** The additions as they were asked for, before any was merged into an existing item. */
   added?: readonly ItemContent[]
   /** Neither counted nor refused by the daily limit of history: an undo of anything but an undo, or an inheritance. */
@@ -48,65 +48,71 @@ export interface Decision {
 }
 
 /** A change that was made to a list. `detail.pair` names the other list of a move. */
-export interface ListChange extends Made, Required<Omit<Decision, 'isExempt'>> {
+export interface ListChangeEvent extends RecordedChange, Required<Omit<ChangeDraft, 'isExempt'>> {
   /** The account that made it. */
   actorId: number
 }
 
 /** Called after a change is committed. It must return at once, as the request is still waiting. */
-type ChangeListener = (change: ListChange) => void
+type ChangeListener = (change: ListChangeEvent) => void
 
 /** Keys that browsers make fit their column. A program may send a longer one, of which the digest is stored. */
-const storedKey = (operation: string): string => (/^[\w-]{1,42}$/.test(operation) ? operation : digest(operation))
+const toStoredKey = (operation: string): string =>
+  /^[\w-]{1,42}$/.test(operation) ? operation : computeDigest(operation)
 
 /** A request for a change. Without a key it gets a new one; `all` is what it asks for, of which a digest is stored. */
-export const askedBy = (actorId: number, key: string | undefined, ...all: (string | number)[]): Asked => ({
+export const createChangeRequest = (
+  actorId: number,
+  key: string | undefined,
+  ...digestParts: (string | number)[]
+): ChangeRequest => ({
   actorId,
-  key: storedKey(key ?? newKey()),
-  digest: digest(...all),
+  key: toStoredKey(key ?? generateUniqueKey()),
+  digest: computeDigest(...digestParts),
   at: Date.now()
 })
 
 /** A precondition (`If-Match`): act only if the target is still at one of these versions. */
-export interface Seen {
+export interface Precondition {
   ifVersions?: readonly number[] | undefined
 }
 
-export const isStale = ({ ifVersions }: Seen, version: number): boolean =>
+export const isStale = ({ ifVersions }: Precondition, version: number): boolean =>
   ifVersions !== undefined && !ifVersions.includes(version)
 
 /** The versions as `askedBy` takes them. Where any version will do, there is nothing to add to the digest. */
-export const versionsOf = ({ ifVersions }: Seen): string[] => (ifVersions === undefined ? [] : [ifVersions.join()])
+export const preconditionDigestParts = ({ ifVersions }: Precondition): string[] =>
+  ifVersions === undefined ? [] : [ifVersions.join()]
 
 /**
  * The word for an action in the digest of a request. Pages and the API have words of their own, and have to
  * keep them: while servers change to another release, a request may reach an old one and its repetition a new one.
  */
-export interface Verb {
+export interface DigestVerb {
   verb?: string
 }
 
 /** Done, by this request or an earlier one; `version` names the change, to take it back. */
-export type Done<More = object> = { status: 'done' | 'already'; listId: number; version: number } & More
+export type ChangeApplied<Extra = object> = { status: 'done' | 'already'; listId: number; version: number } & Extra
 /** Nothing was done, and the key is free. */
-export type Refused = { status: 'reused' } | { status: 'noList' }
+export type ChangeRejected = { status: 'reused' } | { status: 'noList' }
 
 /** Turns an outcome into a rule's result: the change's version with `more`, or the refusal as it is. */
-export function resultOf<R extends { status: string }, More = object>(
-  outcome: Outcome<R>,
-  more: (made: Made) => More = () => ({}) as More
-): Done<More> | Refused | R {
+export function toChangeResult<R extends { status: string }, Extra = object>(
+  outcome: ChangeOutcome<R>,
+  getExtra: (change: RecordedChange) => Extra = () => ({}) as Extra
+): ChangeApplied<Extra> | ChangeRejected | R {
   if (!('detail' in outcome)) return outcome
-  const { status, listId, version } = outcome as { status: 'done' | 'already' } & Made
-  return { status, listId, version, ...more(outcome as Made) }
+  const { status, listId, version } = outcome as { status: 'done' | 'already' } & RecordedChange
+  return { status, listId, version, ...getExtra(outcome as RecordedChange) }
 }
 
 const REUSED = { status: 'reused' } as const
-const MAKE_TRIES = 5
+const MAX_APPLY_ATTEMPTS = 5
 /** Found out in a transaction: the key is there already. */
-class KeyUsed extends CalledOff {}
+class KeyAlreadyUsed extends Rollback {}
 
-const kept = {
+const CHANGE_COLUMNS = {
   listId: changes.listId,
   version: changes.version,
   kind: changes.kind,
@@ -114,86 +120,86 @@ const kept = {
   detail: changes.detail
 }
 
-const madeOf = (row: Pick<typeof changes.$inferSelect, keyof typeof kept>): Made => ({
+const toRecordedChange = (row: Pick<typeof changes.$inferSelect, keyof typeof CHANGE_COLUMNS>): RecordedChange => ({
   listId: row.listId,
   version: row.version,
-  detail: readDetail(row)
+  detail: parseChangeDetail(row)
 })
 
 const findByKey = async (db: Db, accountId: number, key: string) => {
   const [found] = await db
-    .select({ ...kept, digest: changes.digest })
+    .select({ ...CHANGE_COLUMNS, digest: changes.digest })
     .from(changes)
     .where(and(eq(changes.accountId, accountId), eq(changes.key, key)))
   return found
 }
 
 /** Whether this account has made a change with this idempotency key. */
-export const isKeyUsed = async (db: Db, accountId: number, key: string): Promise<boolean> =>
-  (await findByKey(db, accountId, storedKey(key))) !== undefined
+export const isIdempotencyKeyUsed = async (db: Db, accountId: number, key: string): Promise<boolean> =>
+  (await findByKey(db, accountId, toStoredKey(key))) !== undefined
 
 /** `changes`: every write on a list, numbered, once for each key. @param historyLimitBytes how much an account may write in a day */
-export function changeStore(historyLimitBytes: number) {
-  const countUsage = historyLimit(historyLimitBytes)
+export function changeQueries(historyLimitBytes: number) {
+  const countUsage = createHistoryLimiter(historyLimitBytes)
 
   /** Runs `make` at most once for a key, however often the request or its transaction is repeated. */
-  const once = async <R extends { status: string }>(
+  const applyOnce = async <R extends { status: string }>(
     db: DbSession,
-    { actorId, key, digest }: Asked,
-    make: () => Promise<Made>
-  ): Promise<Outcome<R>> => {
+    { actorId, key, digest }: ChangeRequest,
+    apply: () => Promise<RecordedChange>
+  ): Promise<ChangeOutcome<R>> => {
     // A duplicate other than the key, such as an id that Galera gave out twice (see listRows.open), is worth another try.
-    const makeAfresh = async (tries = MAKE_TRIES): Promise<Made> => {
+    const applyWithRetry = async (attemptsLeft = MAX_APPLY_ATTEMPTS): Promise<RecordedChange> => {
       try {
-        return await make()
+        return await apply()
       } catch (error) {
-        const isOther = db.isDuplicate(error) && !db.isDuplicate(error, 'change')
-        if (!isOther || tries <= 1) throw error
-        return makeAfresh(tries - 1)
+        const isOtherDuplicate = db.isDuplicate(error) && !db.isDuplicate(error, 'change')
+        if (!isOtherDuplicate || attemptsLeft <= 1) throw error
+        return applyWithRetry(attemptsLeft - 1)
       }
     }
-    const outcome = await db.repeatable<Outcome<R>>(async maybeDone => {
+    const outcome = await db.withRetry<ChangeOutcome<R>>(async maybeDone => {
       try {
-        return { status: 'done', ...(await makeAfresh()) }
+        return { status: 'done', ...(await applyWithRetry()) }
       } catch (error) {
-        if (!(error instanceof CalledOff) && !db.isDuplicate(error, 'change')) throw error
-        const before = await findByKey(db, actorId, key)
-        if (before === undefined) {
-          if (error instanceof HistoryLimitReached) throw historyLimitReached(error.retryAfterSeconds)
-          if (error instanceof KeyUsed || !(error instanceof CalledOff)) throw error
-          return error.outcome as Outcome<R>
+        if (!(error instanceof Rollback) && !db.isDuplicate(error, 'change')) throw error
+        const existing = await findByKey(db, actorId, key)
+        if (existing === undefined) {
+          if (error instanceof HistoryLimitReached) throw historyLimitError(error.retryAfterSeconds)
+          if (error instanceof KeyAlreadyUsed || !(error instanceof Rollback)) throw error
+          return error.outcome as ChangeOutcome<R>
         }
-        if (before.digest !== digest) return REUSED
+        if (existing.digest !== digest) return REUSED
         // Found after a try of our own whose answer was lost: this request did it.
-        return { status: maybeDone ? 'done' : 'already', ...madeOf(before) }
+        return { status: maybeDone ? 'done' : 'already', ...toRecordedChange(existing) }
       }
     })
     // This answer rests on another request's commit, which must be as durable as our own before we report it.
-    if (outcome.status !== 'done') await db.settle()
+    if (outcome.status !== 'done') await db.awaitDurability()
     return outcome
   }
 
   /** The outcome of an earlier request with this key, if any. `digest` is called only then, as it may be costly. */
-  const earlier = async (
+  const findEarlierOutcome = async (
     db: DbSession,
-    { actorId, key }: Pick<Asked, 'actorId' | 'key'>,
-    digest: () => string
-  ): Promise<({ status: 'already' } & Made) | typeof REUSED | undefined> => {
-    const before = await findByKey(db, actorId, key)
-    if (before === undefined) return undefined
-    if (before.digest !== digest()) return REUSED
-    await db.settle()
-    return { status: 'already', ...madeOf(before) }
+    { actorId, key }: Pick<ChangeRequest, 'actorId' | 'key'>,
+    getDigest: () => string
+  ): Promise<({ status: 'already' } & RecordedChange) | typeof REUSED | undefined> => {
+    const existing = await findByKey(db, actorId, key)
+    if (existing === undefined) return undefined
+    if (existing.digest !== getDigest()) return REUSED
+    await db.awaitDurability()
+    return { status: 'already', ...toRecordedChange(existing) }
   }
 
   /** Writes down what was done to a list, in its transaction. */
-  const write = async (
+  const recordChange = async (
     db: DbSession,
     tx: Db,
-    { actorId, key, digest, at }: Asked,
-    { id: listId, version, ownerId }: OpenList,
-    { kind, detail, isExempt }: Decision
-  ): Promise<Made> => {
+    { actorId, key, digest, at }: ChangeRequest,
+    { id: listId, version, ownerId }: LockedList,
+    { kind, detail, isExempt }: ChangeDraft
+  ): Promise<RecordedChange> => {
     const isEmpty = detail.items.length === 0 && Object.keys(detail).length === 1
     const itemId = detail.items.length === 1 ? (detail.items[0]?.id ?? null) : null
     const text = isEmpty ? null : JSON.stringify(detail)
@@ -203,21 +209,21 @@ export function changeStore(historyLimitBytes: number) {
         .insert(changes)
         .values({ listId, version, accountId: actorId, key, digest, kind, at, itemId, detail: text })
     } catch (error) {
-      throw db.isDuplicate(error, 'change') ? new KeyUsed(undefined) : error
+      throw db.isDuplicate(error, 'change') ? new KeyAlreadyUsed(undefined) : error
     }
     return { listId, version, detail }
   }
 
-  const listeners: { listener: ChangeListener; report: (error: unknown) => void }[] = []
-  const tell = (actorId: number, made: Made, { kind, added = [] }: Decision): void => {
+  const listeners: { listener: ChangeListener; onError: (error: unknown) => void }[] = []
+  const notifyListeners = (actorId: number, change: RecordedChange, { kind, added = [] }: ChangeDraft): void => {
     // Listeners learn what an account buys, and a guest has no account.
-    if (actorId === GUEST) return
-    const { listId, version, detail } = made
-    for (const { listener, report } of listeners) {
+    if (actorId === GUEST_ACTOR_ID) return
+    const { listId, version, detail } = change
+    for (const { listener, onError } of listeners) {
       try {
         listener({ actorId, listId, version, kind, detail, added })
       } catch (error) {
-        report(error)
+        onError(error)
       }
     }
   }
@@ -226,46 +232,55 @@ export function changeStore(historyLimitBytes: number) {
    * Changes lists in one transaction: `unit` does it, and writes each change down with `write`. It may throw CalledOff with an
    * outcome of its own: then nothing was done, and the key stays unused.
    */
-  const compose = async <Refusal extends { status: string } = never>(
+  const applyToLists = async <Rejection extends { status: string } = never>(
     db: DbSession,
-    asked: Asked,
-    unit: (tx: Db, write: (list: OpenList, decision: Decision, part?: string) => Promise<Made>) => Promise<Made>
-  ): Promise<Outcome<Refusal>> => {
-    let decision: Decision | undefined
-    const outcome = await once<Refusal>(db, asked, () =>
+    changeRequest: ChangeRequest,
+    work: (
+      tx: Db,
+      recordChange: (list: LockedList, draft: ChangeDraft, part?: string) => Promise<RecordedChange>
+    ) => Promise<RecordedChange>
+  ): Promise<ChangeOutcome<Rejection>> => {
+    let draft: ChangeDraft | undefined
+    const outcome = await applyOnce<Rejection>(db, changeRequest, () =>
       db.transaction(tx =>
-        unit(tx, (list, decided, part) => {
-          if (part === undefined) decision = decided
-          return write(db, tx, part === undefined ? asked : { ...asked, key: digest(asked.key, part) }, list, decided)
+        work(tx, (list, currentDraft, part) => {
+          if (part === undefined) draft = currentDraft
+          return recordChange(
+            db,
+            tx,
+            part === undefined ? changeRequest : { ...changeRequest, key: computeDigest(changeRequest.key, part) },
+            list,
+            currentDraft
+          )
         })
       )
     )
-    if (decision && outcome.status === 'done') tell(asked.actorId, outcome as Made, decision)
+    if (draft && outcome.status === 'done') notifyListeners(changeRequest.actorId, outcome as RecordedChange, draft)
     return outcome
   }
 
   return {
-    earlier,
-    compose,
+    findEarlierOutcome,
+    applyToLists,
 
     /** `compose` for one list, which is locked before `unit` runs. */
-    decide: <Refusal extends { status: string } = never>(
+    applyToList: <Rejection extends { status: string } = never>(
       db: DbSession,
-      asked: Asked,
+      changeRequest: ChangeRequest,
       list: ListRef,
-      unit: (tx: Db, list: OpenList) => Promise<Decision>
-    ): Promise<Outcome<Refusal>> =>
-      compose<Refusal>(db, asked, async (tx, write) => {
-        const [open] = (await listRows.open(tx, [list], asked.at)) as [OpenList]
-        return write(open, await unit(tx, open))
+      work: (tx: Db, list: LockedList) => Promise<ChangeDraft>
+    ): Promise<ChangeOutcome<Rejection>> =>
+      applyToLists<Rejection>(db, changeRequest, async (tx, recordChange) => {
+        const [locked] = (await listWriter.lock(tx, [list], changeRequest.at)) as [LockedList]
+        return recordChange(locked, await work(tx, locked))
       }),
 
     /**
      * Calls `listener` once after each change; a repeated request makes none.
      * @param report gets what the listener throws, as the change is made all the same
      */
-    listen(listener: ChangeListener, report: (error: unknown) => void = () => {}): void {
-      listeners.push({ listener, report })
+    listen(listener: ChangeListener, onError: (error: unknown) => void = () => {}): void {
+      listeners.push({ listener, onError })
     }
   }
 }

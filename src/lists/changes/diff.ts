@@ -1,8 +1,8 @@
-import type { itemContent, items, Role } from '../../store/tables.ts'
+import type { ITEM_CONTENT_COLUMNS, items, ListRole } from '../../store/tables.ts'
 import type { ItemRef } from '../ids.ts'
 
 /** An item's fields, without its id, list and version. */
-export type ItemContent = Pick<typeof items.$inferSelect, keyof typeof itemContent> & { thousandths: number }
+export type ItemContent = Pick<typeof items.$inferSelect, keyof typeof ITEM_CONTENT_COLUMNS> & { thousandths: number }
 
 /** What a change did to one item: only what changed of it. */
 export interface ItemChange {
@@ -21,11 +21,11 @@ export interface ListContent {
 }
 
 /** What a change did, as `changes.detail` keeps it. */
-export interface Detail {
+export interface ChangeDetail {
   items: ItemChange[]
   list?: { before: Partial<ListContent>; after: Partial<ListContent> }
   /** A change of role; null means not on the list. For the name @see historyStore.fillMemberNames */
-  member?: { id: number; name: string; before: Role | null; after: Role | null }
+  member?: { id: number; name: string; before: ListRole | null; after: ListRole | null }
   /** An undo has `undoes` for one version, `since` for everything after a version, and both for a run of ticks. */
   undoes?: number
   since?: number
@@ -42,7 +42,7 @@ export interface Detail {
   /** The ids of all lists of an import, on the change that made the last one. */
   imported?: number[]
   /** Fields that an edit left alone, because somebody else had changed them. */
-  conflicts?: Conflict[]
+  conflicts?: EditConflict[]
 }
 
 export interface PresentItem {
@@ -51,7 +51,7 @@ export interface PresentItem {
   item: Pick<ItemContent, 'type' | 'thousandths' | 'unit' | 'shop'> & { id: number }
 }
 
-export interface Conflict {
+export interface EditConflict {
   field: string
   seen: string | number | boolean
   theirs: string | number | boolean
@@ -59,26 +59,26 @@ export interface Conflict {
 }
 
 /** What release 0.2.0 kept of an item. */
-interface OldContent {
+interface LegacyItemDetail {
   type: string
   quantity: number
   shop: string
   note?: string
 }
 
-interface Kept {
+interface StoredChange {
   kind: string
   itemId: number | null
   detail: string | null
 }
 
 /** A change's `detail`, also where another release wrote it. */
-export function readDetail({ kind, itemId, detail }: Kept): Detail {
+export function parseChangeDetail({ kind, itemId, detail }: StoredChange): ChangeDetail {
   if (detail === null) return { items: [] }
-  const parsed = JSON.parse(detail) as Detail | OldContent
+  const parsed = JSON.parse(detail) as ChangeDetail | LegacyItemDetail
   if (!('items' in parsed)) {
     if (itemId === null) return { items: [] }
-    const { type, quantity, shop, note = '' } = parsed as OldContent
+    const { type, quantity, shop, note = '' } = parsed as LegacyItemDetail
     const content = {
       uid: null,
       type,
@@ -100,56 +100,57 @@ export function readDetail({ kind, itemId, detail }: Kept): Detail {
 }
 
 /** The detail of a change of role. Older releases expect a name, so it has an empty one. */
-export const memberChange = (id: number, before: Role | null, after: Role | null): Detail => ({
+export const buildMemberChangeDetail = (id: number, before: ListRole | null, after: ListRole | null): ChangeDetail => ({
   items: [],
   member: { id, name: '', before, after }
 })
 
 /** Whether the item really changed. A change also lists items that were as requested already. */
-export const isTouched = ({ before, after }: ItemChange): boolean =>
+export const isEffectiveChange = ({ before, after }: ItemChange): boolean =>
   before === null ||
   after === null ||
-  Object.keys(after).some(name => after[name as keyof ItemContent] !== before[name as keyof ItemContent])
+  Object.keys(after).some(field => after[field as keyof ItemContent] !== before[field as keyof ItemContent])
 
 /** Turns changes round, so that doing them undoes the given ones. */
-export const reversed = (items: readonly ItemChange[]): ItemChange[] =>
-  items.filter(isTouched).map(({ id, before, after }) => ({ id, before: after, after: before }))
+export const invertItemChanges = (items: readonly ItemChange[]): ItemChange[] =>
+  items.filter(isEffectiveChange).map(({ id, before, after }) => ({ id, before: after, after: before }))
 
 /** Sets `items` back to what they were before a change. */
-export function wind(items: Map<number, ItemContent>, changed: readonly ItemChange[]): void {
+export function revertChanges(items: Map<number, ItemContent>, changed: readonly ItemChange[]): void {
   for (const { id, before, after } of changed) {
-    const now = items.get(id)
+    const current = items.get(id)
     if (before === null) items.delete(id)
     else if (after === null) items.set(id, before as ItemContent)
-    else if (now) items.set(id, { ...now, ...before })
+    else if (current) items.set(id, { ...current, ...before })
   }
 }
 
 /** What differs between two; undefined where nothing does. */
-export function differenceOf(
+export function diffItemContent(
   before: Partial<ItemContent>,
   after: Partial<ItemContent>
 ): { before: Partial<ItemContent>; after: Partial<ItemContent> } | undefined {
-  const names = (Object.keys(after) as (keyof ItemContent)[]).filter(name => before[name] !== after[name])
-  if (names.length === 0) return undefined
-  const only = (content: Partial<ItemContent>) => Object.fromEntries(names.map(name => [name, content[name]]))
-  return { before: only(before), after: only(after) }
+  const fields = (Object.keys(after) as (keyof ItemContent)[]).filter(field => before[field] !== after[field])
+  if (fields.length === 0) return undefined
+  const pickChanged = (content: Partial<ItemContent>) =>
+    Object.fromEntries(fields.map(field => [field, content[field]]))
+  return { before: pickChanged(before), after: pickChanged(after) }
 }
 
-const namesIn = ({ items }: Detail): Set<ItemRef | null | undefined> =>
+const collectItemRefs = ({ items }: ChangeDetail): Set<ItemRef | null | undefined> =>
   new Set(items.flatMap(({ id, before, after }) => [id, before?.uid ?? after?.uid]))
 
 /** Those of `refs` that a change found. */
-export function foundOf<R extends ItemRef>(refs: readonly R[], detail: Detail): R[] {
-  const found = namesIn(detail)
+export function filterFoundRefs<R extends ItemRef>(refs: readonly R[], detail: ChangeDetail): R[] {
+  const found = collectItemRefs(detail)
   return refs.filter(ref => found.has(ref))
 }
 
 /** Those of `refs` that a change did not find. */
-export function missingOf<R extends ItemRef>(refs: readonly R[], detail: Detail): R[] {
-  const found = namesIn(detail)
+export function filterMissingRefs<R extends ItemRef>(refs: readonly R[], detail: ChangeDetail): R[] {
+  const found = collectItemRefs(detail)
   return refs.filter(ref => !found.has(ref))
 }
 
 /** The one item that a change is about. */
-export const idIn = ({ detail }: { detail: Detail }): number => (detail.items[0] as ItemChange).id
+export const getChangedItemId = ({ detail }: { detail: ChangeDetail }): number => (detail.items[0] as ItemChange).id

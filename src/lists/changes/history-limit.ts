@@ -1,24 +1,24 @@
 import { and, eq, gt, min, sum } from 'drizzle-orm'
-import { newKey } from '../../shared/crypto.ts'
+import { generateUniqueKey } from '../../shared/crypto.ts'
 import type { Db } from '../../store/db.ts'
-import { CalledOff } from '../../store/errors.ts'
+import { Rollback } from '../../store/errors.ts'
 import { type ChangeKind, historyUsage } from '../../store/tables.ts'
-import { GUEST } from '../access.ts'
+import { GUEST_ACTOR_ID } from '../access.ts'
 
-export const USAGE_WINDOW_MS = 24 * 60 * 60_000
+export const HISTORY_USAGE_WINDOW_MS = 24 * 60 * 60_000
 
 /** What a change takes up besides its detail: the other columns and the indexes. */
-const ROW_BYTES = 250
+const ROW_OVERHEAD_BYTES = 250
 /** A server records and checks an account's usage after this many bytes, so that an ordinary write costs no statement. */
-const STEP_BYTES = 128 * 1024
+const FLUSH_THRESHOLD_BYTES = 128 * 1024
 /** Accounts whose unrecorded bytes a server remembers. Beyond that it forgets those that wrote least recently. */
-const MAX_ACCOUNTS = 20_000
+const MAX_TRACKED_ACCOUNTS = 20_000
 
 /** These stop at the limit. Edits, ticks and deletions go on up to twice as much, so that a list stays usable. */
-const GROWING: readonly ChangeKind[] = ['add', 'copy', 'move', 'make', 'picture', 'undo']
+const GROWING_KINDS: readonly ChangeKind[] = ['add', 'copy', 'move', 'make', 'picture', 'undo']
 
 /** The account has written as much history as it may in a day. */
-export class HistoryLimitReached extends CalledOff {
+export class HistoryLimitReached extends Rollback {
   readonly retryAfterSeconds: number
 
   constructor(retryAfterSeconds: number) {
@@ -27,7 +27,7 @@ export class HistoryLimitReached extends CalledOff {
   }
 }
 
-interface Write {
+interface HistoryWrite {
   actorId: number
   /** The owner of the list. The guests of all lists of an owner share one allowance, apart from the owner's. */
   ownerId: number
@@ -41,30 +41,30 @@ interface Write {
  * Returns a function that counts a change, in its transaction, against the daily limit of whoever makes it. It throws
  * HistoryLimitReached if earlier changes have used the limit up, so a single change is never too large. A limit of 0 is none.
  */
-export function historyLimit(limitBytes: number): (tx: Db, write: Write) => Promise<void> {
+export function createHistoryLimiter(limitBytes: number): (tx: Db, write: HistoryWrite) => Promise<void> {
   const unrecorded = new Map<string, number>()
 
-  const remember = (subject: string, bytes: number): void => {
+  const trackUnrecorded = (subject: string, bytes: number): void => {
     unrecorded.delete(subject)
     unrecorded.set(subject, bytes)
-    if (unrecorded.size > MAX_ACCOUNTS) unrecorded.delete(unrecorded.keys().next().value as string)
+    if (unrecorded.size > MAX_TRACKED_ACCOUNTS) unrecorded.delete(unrecorded.keys().next().value as string)
   }
 
-  return async (tx, { actorId, ownerId, kind, bytes: ownBytes, at }) => {
+  return async (tx, { actorId, ownerId, kind, bytes: detailBytes, at }) => {
     if (limitBytes === 0) return
-    const [accountId, isGuest] = actorId === GUEST ? [ownerId, 1] : [actorId, 0]
+    const [accountId, isGuest] = actorId === GUEST_ACTOR_ID ? [ownerId, 1] : [actorId, 0]
     const subject = `${accountId} ${isGuest}`
-    const bytes = (unrecorded.get(subject) ?? 0) + ownBytes + ROW_BYTES
-    if (bytes < STEP_BYTES) return remember(subject, bytes)
-    const isOfSubject = and(eq(historyUsage.accountId, accountId), eq(historyUsage.isGuest, isGuest))
-    const [used] = await tx
+    const bytes = (unrecorded.get(subject) ?? 0) + detailBytes + ROW_OVERHEAD_BYTES
+    if (bytes < FLUSH_THRESHOLD_BYTES) return trackUnrecorded(subject, bytes)
+    const matchesSubject = and(eq(historyUsage.accountId, accountId), eq(historyUsage.isGuest, isGuest))
+    const [usage] = await tx
       .select({ bytes: sum(historyUsage.bytes).mapWith(Number), since: min(historyUsage.at).mapWith(Number) })
       .from(historyUsage)
-      .where(and(isOfSubject, gt(historyUsage.at, at - USAGE_WINDOW_MS)))
-    if (used && used.bytes >= (GROWING.includes(kind) ? limitBytes : 2 * limitBytes)) {
-      throw new HistoryLimitReached(Math.ceil((used.since + USAGE_WINDOW_MS - at) / 1000))
+      .where(and(matchesSubject, gt(historyUsage.at, at - HISTORY_USAGE_WINDOW_MS)))
+    if (usage && usage.bytes >= (GROWING_KINDS.includes(kind) ? limitBytes : 2 * limitBytes)) {
+      throw new HistoryLimitReached(Math.ceil((usage.since + HISTORY_USAGE_WINDOW_MS - at) / 1000))
     }
     unrecorded.delete(subject)
-    await tx.insert(historyUsage).values({ accountId, id: newKey(), isGuest, bytes, at })
+    await tx.insert(historyUsage).values({ accountId, id: generateUniqueKey(), isGuest, bytes, at })
   }
 }

@@ -1,15 +1,15 @@
 import { and, asc, between, desc, eq, exists, gt, inArray, isNull, lt, ne, notInArray, or, type SQL } from 'drizzle-orm'
-import { type Batch, byteLength, findBatch } from '../../store/batches.ts'
-import { type Db, padded } from '../../store/db.ts'
-import { accounts, type ChangeKind, changes, LEAVING, lists } from '../../store/tables.ts'
-import { isList, type ListRef } from '../access.ts'
-import { type Detail, readDetail } from '../changes/diff.ts'
-import type { OpenList } from '../changes/list-writer.ts'
+import { byteLengthSql, type RowBatch, selectSizeLimitedBatch } from '../../store/batches.ts'
+import { type Db, padToPowerOfTwo } from '../../store/db.ts'
+import { accounts, type ChangeKind, changes, DELETED_ACCOUNT_MARKER, lists } from '../../store/tables.ts'
+import { type ListRef, matchesList } from '../access.ts'
+import { type ChangeDetail, parseChangeDetail } from '../changes/diff.ts'
+import type { LockedList } from '../changes/list-writer.ts'
 
 /** The most changes in a batch, however small they are. */
 const BATCH_ROWS = 500
 
-const columns = {
+const CHANGE_COLUMNS = {
   listId: changes.listId,
   version: changes.version,
   kind: changes.kind,
@@ -21,53 +21,53 @@ const columns = {
 }
 
 /** A change as it is read. */
-export interface Change {
+export interface HistoryChange {
   listId: number
   version: number
   kind: ChangeKind
   accountId: number
   at: number
   undoneBy: number | null
-  detail: Detail
+  detail: ChangeDetail
   /** The approximate size of `detail` as it is stored. */
   size: number
 }
 
 /** A change with its author's name; null for a guest or a deleted account. */
-export interface NamedChange extends Change {
+export interface ChangeWithAuthor extends HistoryChange {
   who: string | null
 }
 
 /** A range of versions, without its two ends. */
-interface Range {
+interface VersionRange {
   after: number
   before: number
 }
-const isBetween = (listId: number, { after, before }: Range) =>
+const isBetween = (listId: number, { after, before }: VersionRange) =>
   and(eq(changes.listId, listId), gt(changes.version, after), lt(changes.version, before))
 
 /** Where a search of the history gives up. The change that crosses `maxSize` is still returned. */
-export interface SearchLimits {
+export interface HistorySearchLimits {
   maxRows?: number
   maxSize?: number
 }
 
-interface Search extends Range, SearchLimits {
+interface HistorySearch extends VersionRange, HistorySearchLimits {
   /** Leaves out the changes that are about another item alone. */
   itemId?: number
 }
 
 /** Reads the latest changes that match, as many as fit into a batch. The condition must select one list. */
-async function readBatch(db: Db, condition: SQL | undefined, maxRows: number): Promise<Batch<NamedChange>> {
-  const sizes = { version: changes.version, bytes: byteLength(changes.detail) }
-  const { rows, hasMore } = await findBatch(
+async function readBatch(db: Db, condition: SQL | undefined, maxRows: number): Promise<RowBatch<ChangeWithAuthor>> {
+  const sizes = { version: changes.version, bytes: byteLengthSql(changes.detail) }
+  const { rows, hasMore } = await selectSizeLimitedBatch(
     limit => db.select(sizes).from(changes).where(condition).orderBy(desc(changes.version)).limit(limit),
     maxRows
   )
   const [latest, earliest] = [rows[0], rows.at(-1)]
   if (!latest || !earliest) return { rows: [], hasMore: false }
   const found = await db
-    .select({ change: columns, who: accounts.name })
+    .select({ change: CHANGE_COLUMNS, who: accounts.name })
     .from(changes)
     .leftJoin(accounts, eq(accounts.id, changes.accountId))
     .where(and(condition, between(changes.version, earliest.version, latest.version)))
@@ -77,33 +77,33 @@ async function readBatch(db: Db, condition: SQL | undefined, maxRows: number): P
 }
 
 /** Reads `changes`. One change can have megabytes, so every read is bounded by bytes as well as by rows. */
-export const historyStore = {
-  async find(db: Db, listId: number, version: number): Promise<Change | undefined> {
-    const isIt = and(eq(changes.listId, listId), eq(changes.version, version))
-    const [row] = await db.select(columns).from(changes).where(isIt)
+export const historyQueries = {
+  async find(db: Db, listId: number, version: number): Promise<HistoryChange | undefined> {
+    const matchesVersion = and(eq(changes.listId, listId), eq(changes.version, version))
+    const [row] = await db.select(CHANGE_COLUMNS).from(changes).where(matchesVersion)
     return row && toChange(row)
   },
 
   /** Whether a change is still stored. The oldest are pruned first, so all later ones are stored, too. */
   async exists(db: Db, listId: number, version: number): Promise<boolean> {
-    const isIt = and(eq(changes.listId, listId), eq(changes.version, version))
-    return (await db.select({ version: changes.version }).from(changes).where(isIt)).length > 0
+    const matchesVersion = and(eq(changes.listId, listId), eq(changes.version, version))
+    return (await db.select({ version: changes.version }).from(changes).where(matchesVersion)).length > 0
   },
 
   /** Yields the changes in a range, the latest first, and holds one batch at a time. */
-  async *back(
+  async *iterateBackwards(
     db: Db,
     listId: number,
-    { after, before, itemId, maxRows = Infinity, maxSize = Infinity }: Search
-  ): AsyncGenerator<NamedChange, void> {
-    const isAbout = itemId === undefined ? undefined : or(eq(changes.itemId, itemId), isNull(changes.itemId))
-    let [place, rowsLeft, sizeLeft] = [before, maxRows, maxSize]
-    while (place > after + 1) {
-      const condition = and(isBetween(listId, { after, before: place }), isAbout)
+    { after, before, itemId, maxRows = Infinity, maxSize = Infinity }: HistorySearch
+  ): AsyncGenerator<ChangeWithAuthor, void> {
+    const concernsItem = itemId === undefined ? undefined : or(eq(changes.itemId, itemId), isNull(changes.itemId))
+    let [cursor, rowsLeft, sizeLeft] = [before, maxRows, maxSize]
+    while (cursor > after + 1) {
+      const condition = and(isBetween(listId, { after, before: cursor }), concernsItem)
       const { rows, hasMore } = await readBatch(db, condition, Math.min(rowsLeft, BATCH_ROWS))
       for (const change of rows) {
         yield change
-        place = change.version
+        cursor = change.version
         rowsLeft -= 1
         sizeLeft -= change.size
         if (rowsLeft <= 0 || sizeLeft <= 0) return
@@ -113,51 +113,55 @@ export const historyStore = {
   },
 
   /** A list's changes below a version, the latest first: up to `limit`, and fewer if they are large. Empty for an unknown list. */
-  page(db: Db, list: ListRef, { before, limit }: { before: number; limit: number }): Promise<Batch<NamedChange>> {
+  findPage(
+    db: Db,
+    list: ListRef,
+    { before, limit }: { before: number; limit: number }
+  ): Promise<RowBatch<ChangeWithAuthor>> {
     // The list's number as a value of its own, so that its changes are read by their key, the latest first, and no others.
-    const listId = db.select({ id: lists.id }).from(lists).where(isList(list))
+    const listId = db.select({ id: lists.id }).from(lists).where(matchesList(list))
     return readBatch(db, and(eq(changes.listId, listId), lt(changes.version, before)), limit)
   },
 
   /** Sets the names of the members that these changes are about. A deleted account has an empty name, whatever is stored. */
-  async fillMemberNames(db: Db, details: readonly Pick<Detail, 'member'>[]): Promise<void> {
-    const named = details.flatMap(({ member }) => member ?? [])
-    if (named.length === 0) return
-    const ids = padded([...new Set(named.map(({ id }) => id))])
+  async fillMemberNames(db: Db, details: readonly Pick<ChangeDetail, 'member'>[]): Promise<void> {
+    const members = details.flatMap(({ member }) => member ?? [])
+    if (members.length === 0) return
+    const ids = padToPowerOfTwo([...new Set(members.map(({ id }) => id))])
     const found = await db
       .select({ id: accounts.id, name: accounts.name })
       .from(accounts)
-      .where(and(inArray(accounts.id, ids), ne(accounts.password, LEAVING)))
+      .where(and(inArray(accounts.id, ids), ne(accounts.password, DELETED_ACCOUNT_MARKER)))
     const names = new Map(found.map(({ id, name }) => [id, name]))
-    for (const member of named) member.name = names.get(member.id) ?? ''
+    for (const member of members) member.name = names.get(member.id) ?? ''
   },
 
   /**
    * Makes a batch of an account's changes on other people's lists anonymous, as deleting them would leave gaps in the history. They
    * get the negated id, which no account can have. Returns the key after which to go on, or undefined at the end.
    */
-  async disown(db: Db, accountId: number, afterKey = ''): Promise<string | undefined> {
-    const isLeft = and(eq(changes.accountId, accountId), gt(changes.key, afterKey))
-    const sizes = { key: changes.key, bytes: byteLength(changes.detail) }
-    const { rows, hasMore } = await findBatch(
-      limit => db.select(sizes).from(changes).where(isLeft).orderBy(asc(changes.key)).limit(limit),
+  async anonymize(db: Db, accountId: number, afterKey = ''): Promise<string | undefined> {
+    const isRemaining = and(eq(changes.accountId, accountId), gt(changes.key, afterKey))
+    const sizes = { key: changes.key, bytes: byteLengthSql(changes.detail) }
+    const { rows, hasMore } = await selectSizeLimitedBatch(
+      limit => db.select(sizes).from(changes).where(isRemaining).orderBy(asc(changes.key)).limit(limit),
       BATCH_ROWS
     )
     const [first, last] = [rows[0], rows.at(-1)]
     if (!first || !last) return undefined
-    const ofOthers = db
+    const otherOwnersList = db
       .select({ id: lists.id })
       .from(lists)
       .where(and(eq(lists.id, changes.listId), ne(lists.ownerId, accountId)))
     await db
       .update(changes)
       .set({ accountId: -accountId })
-      .where(and(eq(changes.accountId, accountId), between(changes.key, first.key, last.key), exists(ofOthers)))
+      .where(and(eq(changes.accountId, accountId), between(changes.key, first.key, last.key), exists(otherOwnersList)))
     return hasMore ? last.key : undefined
   },
 
   /** Marks the changes in a range as undone by the current one, unless they were undone before. */
-  async markUndone(tx: Db, { id, version }: OpenList, range: Range, except?: ChangeKind[]): Promise<void> {
+  async markUndone(tx: Db, { id, version }: LockedList, range: VersionRange, except?: ChangeKind[]): Promise<void> {
     await tx
       .update(changes)
       .set({ undoneBy: version })
@@ -165,16 +169,20 @@ export const historyStore = {
   },
 
   /** Clears the marks that the undo `by` set. */
-  async markRedone(tx: Db, { id }: OpenList, by: number, range: Range): Promise<void> {
+  async markRedone(tx: Db, { id }: LockedList, undoVersion: number, range: VersionRange): Promise<void> {
     await tx
       .update(changes)
       .set({ undoneBy: null })
-      .where(and(isBetween(id, range), eq(changes.undoneBy, by)))
+      .where(and(isBetween(id, range), eq(changes.undoneBy, undoVersion)))
   }
 }
 
-const toChange = ({ itemId, detail, ...change }: Pick<typeof changes.$inferSelect, keyof typeof columns>): Change => ({
+const toChange = ({
+  itemId,
+  detail,
+  ...change
+}: Pick<typeof changes.$inferSelect, keyof typeof CHANGE_COLUMNS>): HistoryChange => ({
   ...change,
-  detail: readDetail({ kind: change.kind, itemId, detail }),
+  detail: parseChangeDetail({ kind: change.kind, itemId, detail }),
   size: detail?.length ?? 0
 })

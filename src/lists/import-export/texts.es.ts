@@ -1,7 +1,7 @@
-import type { Texts } from '../../i18n/catalogue.ts'
+import type { Translations } from '../../i18n/catalogue.ts'
 import type { file as portuguese } from './texts.pt.ts'
 
-export const file: Texts<typeof portuguese> = {
+export const file: Translations<typeof portuguese> = {
   'file.column.name': 'Artículo',
   'file.column.quantity': 'Cantidad',
   'file.column.unit': 'Unidad',

@@ -3,7 +3,7 @@ import type { FieldError } from '../../shared/field-error.ts'
 /** What files of lists hold, whatever their format. */
 
 /** An item as files have it. */
-export interface FileItem {
+export interface ItemData {
   type: string
   thousandths: number
   unit: string
@@ -13,15 +13,15 @@ export interface FileItem {
   done: boolean
 }
 
-export interface FileList {
+export interface ListData {
   /** Empty where the file does not say it. */
   name: string
   isTemplate: boolean
-  items: FileItem[]
+  items: ItemData[]
 }
 
 /** What whoever brings a file should look at: a line that was left out, or one that may mean something else. */
-export interface Remark {
+export interface ImportRemark {
   /** As an editor or a spreadsheet numbers it; undefined where it concerns the whole file, or one without lines. */
   line?: number
   /** What stands there, shortened. */
@@ -30,32 +30,32 @@ export interface Remark {
 }
 
 /** How a point and a comma are read where the file's other rows do not tell. */
-export type Decimal = 'point' | 'comma'
+export type DecimalSeparator = 'point' | 'comma'
 
-export interface ReadOptions {
+export interface ImportOptions {
   /** What a person chose, who was asked because of `ReadFile.decimal`. */
-  decimal?: Decimal
+  decimal?: DecimalSeparator
   /** Shops that are known. A heading that is none of them only says where in a shop to look. */
   shops?: readonly string[]
 }
 
-export interface ReadFile {
-  lists: FileList[]
+export interface ParsedFile {
+  lists: ListData[]
   /** Lines of which nothing came into a list. */
-  unread: Remark[]
+  unread: ImportRemark[]
   /** Lines that were read in one of several ways. */
-  doubts: Remark[]
+  doubts: ImportRemark[]
   /** The decimal sign that was assumed. Set only if the other one would give other quantities. */
-  decimal?: Decimal
+  decimal?: DecimalSeparator
 }
 
 /** Nothing can be made of it: `why` tells what was seen, and what would do. */
-export interface NotRead {
+export interface ParseFailure {
   why: FieldError
 }
 
 /** Bytes of a file, and characters of a text. */
-export const MAX_MB = 5
-export const MAX_FILE = MAX_MB * 1024 * 1024
+export const MAX_IMPORT_MB = 5
+export const MAX_IMPORT_SIZE = MAX_IMPORT_MB * 1024 * 1024
 /** The most lines in a file, notes and empty rows included. */
-export const MAX_LINES = 100_000
+export const MAX_IMPORT_LINES = 100_000

@@ -1,70 +1,70 @@
 import type { Store } from '../../open-store.ts'
 import type { Db, DbSession } from '../../store/db-session.ts'
-import { CalledOff } from '../../store/errors.ts'
+import { Rollback } from '../../store/errors.ts'
 import type { ListAccess } from '../access.ts'
 import {
-  type Asked,
-  askedBy,
-  type Decision,
-  type Done,
+  type ChangeApplied,
+  type ChangeDraft,
+  type ChangeOutcome,
+  type ChangeRejected,
+  type ChangeRequest,
+  createChangeRequest,
+  type DigestVerb,
   isStale,
-  type Outcome,
-  type Refused,
-  resultOf,
-  type Seen,
-  type Verb,
-  versionsOf
+  type Precondition,
+  preconditionDigestParts,
+  toChangeResult
 } from '../changes/change-log.ts'
-import { type Conflict, differenceOf, type ItemContent, idIn } from '../changes/diff.ts'
-import { contentOf, type Item, listRows, type OpenList } from '../changes/list-writer.ts'
+import { diffItemContent, type EditConflict, getChangedItemId, type ItemContent } from '../changes/diff.ts'
+import { type Item, type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
 import type { ItemRef } from '../ids.ts'
-import { isQuantity } from './quantity.ts'
+import { isValidQuantity } from './quantity.ts'
 import type { FoundItem } from './queries.ts'
 
 /** A field's new value, and the value that the person saw when changing it. */
-interface Edit<V> {
+interface FieldEdit<V> {
   seen?: V | undefined
   value: V
 }
-export interface Edits {
-  type?: Edit<string>
-  thousandths?: Edit<number>
-  unit?: Edit<string>
-  shop?: Edit<string>
-  note?: Edit<string>
-  done?: Edit<boolean>
+export interface ItemEdits {
+  type?: FieldEdit<string>
+  thousandths?: FieldEdit<number>
+  unit?: FieldEdit<string>
+  shop?: FieldEdit<string>
+  note?: FieldEdit<string>
+  done?: FieldEdit<boolean>
 }
 
-export type NotThere = { status: 'notThere' }
+export type ItemNotFound = { status: 'notThere' }
 /** It is not at the version asked for. */
-export type Stale = { status: 'stale'; item: Item }
+export type StaleItem = { status: 'stale'; item: Item }
 type OutOfBounds = { status: 'outOfBounds' }
-type Conflicting = { status: 'conflict'; conflicts: Conflict[] }
+type ConflictRejection = { status: 'conflict'; conflicts: EditConflict[] }
 
 /**
  * Returns a function that changes one item. It looks the item up inside the transaction, so that a repeated request is answered by
  * its key even if the item is gone.
  */
-export const itemChanger =
+export const createItemChanger =
   ({ changes }: Pick<Store, 'changes'>) =>
   <R extends { status: string }>(
     db: DbSession,
-    asked: Asked,
+    changeRequest: ChangeRequest,
     list: ListAccess,
     ref: ItemRef,
-    seen: Seen,
-    act: (tx: Db, list: OpenList, item: Item) => Promise<Decision>
+    precondition: Precondition,
+    apply: (tx: Db, list: LockedList, item: Item) => Promise<ChangeDraft>
   ) =>
-    changes.decide<R | NotThere | Stale>(db, asked, list, async (tx, open) => {
-      const item = (await listRows.find(tx, open, [ref])).get(ref)
-      if (!item) throw new CalledOff<NotThere>({ status: 'notThere' })
-      if (isStale(seen, item.version)) throw new CalledOff<Stale>({ status: 'stale', item })
-      return act(tx, open, item)
+    changes.applyToList<R | ItemNotFound | StaleItem>(db, changeRequest, list, async (tx, locked) => {
+      const item = (await listWriter.find(tx, locked, [ref])).get(ref)
+      if (!item) throw new Rollback<ItemNotFound>({ status: 'notThere' })
+      if (isStale(precondition, item.version)) throw new Rollback<StaleItem>({ status: 'stale', item })
+      return apply(tx, locked, item)
     })
 
 /** What is done to one item. It is named by its number, or by the name that a program gave it. */
-export function oneItemRules({ items, changes }: Store) {
-  const toOne = itemChanger({ changes })
+export function singleItemOperations({ items, changes }: Store) {
+  const changeItem = createItemChanger({ changes })
 
   return {
     /** Adds `delta` thousandths to a quantity, or takes them away. */
@@ -74,19 +74,19 @@ export function oneItemRules({ items, changes }: Store) {
       ref: ItemRef,
       delta: number,
       key?: string,
-      { verb = 'adjust' }: Verb = {}
-    ): Promise<Done<{ id: number; thousandths: number }> | Refused | NotThere | OutOfBounds> {
-      const asked = askedBy(list.actorId, key, verb, list.id, ref, delta)
-      const outcome = await toOne<OutOfBounds>(db, asked, list, ref, {}, async (tx, list, item) => {
+      { verb = 'adjust' }: DigestVerb = {}
+    ): Promise<ChangeApplied<{ id: number; thousandths: number }> | ChangeRejected | ItemNotFound | OutOfBounds> {
+      const changeRequest = createChangeRequest(list.actorId, key, verb, list.id, ref, delta)
+      const outcome = await changeItem<OutOfBounds>(db, changeRequest, list, ref, {}, async (tx, list, item) => {
         const thousandths = item.thousandths + delta
-        if (!isQuantity(thousandths)) throw new CalledOff<OutOfBounds>({ status: 'outOfBounds' })
-        await listRows.set(tx, list, item.id, { ...contentOf(item), thousandths })
-        const change = { id: item.id, before: { thousandths: item.thousandths }, after: { thousandths } }
-        return { kind: 'adjust', detail: { items: [change] } }
+        if (!isValidQuantity(thousandths)) throw new Rollback<OutOfBounds>({ status: 'outOfBounds' })
+        await listWriter.update(tx, list, item.id, { ...toItemContent(item), thousandths })
+        const diff = { id: item.id, before: { thousandths: item.thousandths }, after: { thousandths } }
+        return { kind: 'adjust', detail: { items: [diff] } }
       })
-      return resultOf(outcome as Outcome<NotThere | OutOfBounds>, made => ({
-        id: idIn(made),
-        thousandths: made.detail.items[0]?.after?.thousandths as number
+      return toChangeResult(outcome as ChangeOutcome<ItemNotFound | OutOfBounds>, change => ({
+        id: getChangedItemId(change),
+        thousandths: change.detail.items[0]?.after?.thousandths as number
       }))
     },
 
@@ -98,53 +98,76 @@ export function oneItemRules({ items, changes }: Store) {
       db: DbSession,
       list: ListAccess,
       ref: ItemRef,
-      fields: Edits,
+      fields: ItemEdits,
       key?: string,
-      seen: Seen = {}
+      precondition: Precondition = {}
     ): Promise<
-      | Done<{ id: number; item: FoundItem | undefined }>
-      | { status: 'conflict'; version: number | undefined; item: FoundItem | undefined; conflicts: Conflict[] }
-      | NotEdited
-      | Refused
+      | ChangeApplied<{ id: number; item: FoundItem | undefined }>
+      | { status: 'conflict'; version: number | undefined; item: FoundItem | undefined; conflicts: EditConflict[] }
+      | EditRejection
+      | ChangeRejected
     > {
-      const asked = askedBy(list.actorId, key, 'edit', list.id, ref, versionsOf(seen).join(), JSON.stringify(fields))
-      const outcome = await toOne<OutOfBounds | Conflicting>(db, asked, list, ref, seen, async (tx, list, item) => {
-        const before = contentOf(item)
-        const { after, conflicts } = edited(before, fields, asked.at)
-        const change = differenceOf(before, after)
-        if (conflicts.length > 0 && !change) throw new CalledOff<Conflicting>({ status: 'conflict', conflicts })
-        if (!isQuantity(after.thousandths)) throw new CalledOff<OutOfBounds>({ status: 'outOfBounds' })
-        if (change) await listRows.set(tx, list, item.id, after)
-        return {
-          kind: 'edit',
-          detail: {
-            items: [{ id: item.id, ...(change ?? { before: {}, after: {} }) }],
-            ...(conflicts.length > 0 && { conflicts })
+      const changeRequest = createChangeRequest(
+        list.actorId,
+        key,
+        'edit',
+        list.id,
+        ref,
+        preconditionDigestParts(precondition).join(),
+        JSON.stringify(fields)
+      )
+      const outcome = await changeItem<OutOfBounds | ConflictRejection>(
+        db,
+        changeRequest,
+        list,
+        ref,
+        precondition,
+        async (tx, list, item) => {
+          const before = toItemContent(item)
+          const { after, conflicts } = applyEdits(before, fields, changeRequest.at)
+          const diff = diffItemContent(before, after)
+          if (conflicts.length > 0 && !diff) throw new Rollback<ConflictRejection>({ status: 'conflict', conflicts })
+          if (!isValidQuantity(after.thousandths)) throw new Rollback<OutOfBounds>({ status: 'outOfBounds' })
+          if (diff) await listWriter.update(tx, list, item.id, after)
+          return {
+            kind: 'edit',
+            detail: {
+              items: [{ id: item.id, ...(diff ?? { before: {}, after: {} }) }],
+              ...(conflicts.length > 0 && { conflicts })
+            }
           }
         }
-      })
-      const isMade = 'detail' in outcome
-      if (!isMade && outcome.status !== 'conflict') return outcome as NotEdited | Refused
+      )
+      const isRecorded = 'detail' in outcome
+      if (!isRecorded && outcome.status !== 'conflict') return outcome as EditRejection | ChangeRejected
       const item = await items.find(db, list, ref)
-      const conflicts = 'detail' in outcome ? (outcome.detail.conflicts ?? []) : (outcome as Conflicting).conflicts
+      const conflicts =
+        'detail' in outcome ? (outcome.detail.conflicts ?? []) : (outcome as ConflictRejection).conflicts
       if (conflicts.length > 0) {
-        return { status: 'conflict', version: isMade ? outcome.version : undefined, item, conflicts }
+        return { status: 'conflict', version: isRecorded ? outcome.version : undefined, item, conflicts }
       }
-      return resultOf(outcome as Outcome, made => ({ item, id: idIn(made) }))
+      return toChangeResult(outcome as ChangeOutcome, change => ({ item, id: getChangedItemId(change) }))
     }
   }
 }
 
 /** Why an item was not changed. */
-export type NotEdited = NotThere | OutOfBounds | Stale
+export type EditRejection = ItemNotFound | OutOfBounds | StaleItem
 
 /** Applies the edits. `conflicts` has the fields that somebody else has set meanwhile, which stay as they are. */
-function edited(before: ItemContent, fields: Edits, at: number): { after: ItemContent; conflicts: Conflict[] } {
-  const { done, ...others } = fields
+function applyEdits(
+  before: ItemContent,
+  fields: ItemEdits,
+  at: number
+): { after: ItemContent; conflicts: EditConflict[] } {
+  const { done, ...valueEdits } = fields
   const after = { ...before }
-  const conflicts: Conflict[] = []
+  const conflicts: EditConflict[] = []
   if (done) after.doneAt = done.value ? (before.doneAt ?? at) : null
-  for (const [field, edit] of Object.entries(others) as [keyof typeof others, { seen?: string; value: string }][]) {
+  for (const [field, edit] of Object.entries(valueEdits) as [
+    keyof typeof valueEdits,
+    { seen?: string; value: string }
+  ][]) {
     const theirs = before[field] as string
     if (edit.seen === undefined || theirs === edit.seen || theirs === edit.value)
       Object.assign(after, { [field]: edit.value })

@@ -1,24 +1,24 @@
 import type { Store } from '../../open-store.ts'
-import { fold } from '../../shared/text.ts'
+import { foldText } from '../../shared/text.ts'
 import type { Db } from '../../store/db-session.ts'
 import type { ItemContent } from '../changes/diff.ts'
-import { knownReading, readingsOf } from '../quick-entry/amount.ts'
-import { nameOf } from './merge.ts'
+import { findKnownNameReading, findNumberedNameReadings } from '../quick-entry/amount.ts'
+import { mergeKey } from './merge.ts'
 
 /** The width of the column for folded names. */
-const MAX_FOLDED = 140
+const MAX_FOLDED_LENGTH = 140
 
 /** The name that a spelling of it is remembered by; words are told apart by spaces alone. */
-export const foldName = (name: string): string =>
+export const foldItemName = (name: string): string =>
   [
-    ...fold(name)
+    ...foldText(name)
       .replace(/[\p{Cc}\s\p{Pd}/()"'«»<>]+/gu, ' ')
       .trim()
   ]
-    .slice(0, MAX_FOLDED)
+    .slice(0, MAX_FOLDED_LENGTH)
     .join('')
 
-interface Written {
+interface EnteredItems {
   contents: readonly ItemContent[]
   /** The text that each content was read from; empty where there was none. */
   texts: readonly string[]
@@ -30,35 +30,40 @@ interface Written {
  * Completes what was written by what the account knows. A number in front of a name or behind it is part of a name that is
  * known: `19 Crimes` is a wine, not 19 of something. What is on the list already keeps its own shop.
  */
-export const knownNames =
-  ({ remembered }: Pick<Store, 'remembered'>) =>
+export const createKnownNameResolver =
+  ({ suggestions }: Pick<Store, 'suggestions'>) =>
   async (
     db: Db,
     accountId: number,
-    { contents, texts, fillsShops }: Written,
-    there: readonly Pick<ItemContent, 'type' | 'unit'>[]
+    { contents, texts, fillsShops }: EnteredItems,
+    existing: readonly Pick<ItemContent, 'type' | 'unit'>[]
   ): Promise<readonly ItemContent[]> => {
-    const names = new Set(there.map(({ type }) => fold(type)))
-    const isOnList = (name: string) => names.has(fold(name))
-    const itemsThere = new Set(there.map(nameOf))
+    const names = new Set(existing.map(({ type }) => foldText(type)))
+    const isOnList = (name: string) => names.has(foldText(name))
+    const existingKeys = new Set(existing.map(mergeKey))
     // What is on the list already was read. Only other names are looked up.
-    const asked = contents.flatMap((content, index) => {
-      const others = readingsOf(texts[index] ?? '').map(({ name }) => name)
-      const isKnown = isOnList(content.type) || others.some(isOnList)
-      const needsShop = fillsShops && content.shop === '' && !itemsThere.has(nameOf(content))
-      return [...(isKnown ? [] : others), ...(needsShop || (others.length > 0 && !isKnown) ? [content.type] : [])]
+    const namesToLookUp = contents.flatMap((content, index) => {
+      const alternatives = findNumberedNameReadings(texts[index] ?? '').map(({ name }) => name)
+      const isKnown = isOnList(content.type) || alternatives.some(isOnList)
+      const needsShop = fillsShops && content.shop === '' && !existingKeys.has(mergeKey(content))
+      return [
+        ...(isKnown ? [] : alternatives),
+        ...(needsShop || (alternatives.length > 0 && !isKnown) ? [content.type] : [])
+      ]
     })
     const shops = new Map<string, string>()
-    for (const { name, shop } of await remembered.named(db, accountId, [...new Set(asked.map(foldName))])) {
-      names.add(fold(name))
-      shops.set(fold(name), shop)
+    for (const { name, shop } of await suggestions.findByNames(db, accountId, [
+      ...new Set(namesToLookUp.map(foldItemName))
+    ])) {
+      names.add(foldText(name))
+      shops.set(foldText(name), shop)
     }
     const completed = contents.map((content, index) => {
-      const known = knownReading(texts[index] ?? '', content.type, names)
-      const { type, thousandths, unit } = known ? { ...known, type: known.name } : content
-      const shop = content.shop || (fillsShops ? (shops.get(fold(type)) ?? '') : '')
-      const isAsWritten = known === undefined && shop === content.shop
-      return isAsWritten ? content : { ...content, type, thousandths, unit, shop }
+      const reading = findKnownNameReading(texts[index] ?? '', content.type, names)
+      const { type, thousandths, unit } = reading ? { ...reading, type: reading.name } : content
+      const shop = content.shop || (fillsShops ? (shops.get(foldText(type)) ?? '') : '')
+      const isUnchanged = reading === undefined && shop === content.shop
+      return isUnchanged ? content : { ...content, type, thousandths, unit, shop }
     })
     return completed.every((content, index) => content === contents[index]) ? contents : completed
   }

@@ -1,20 +1,26 @@
 import type { Store } from '../../open-store.ts'
 import type { Db, DbSession } from '../../store/db-session.ts'
-import { CalledOff } from '../../store/errors.ts'
+import { Rollback } from '../../store/errors.ts'
 import type { ListAccess, ListId } from '../access.ts'
-import { type Asked, askedBy, type Done, type Refused, resultOf } from '../changes/change-log.ts'
-import { type ItemContent, missingOf } from '../changes/diff.ts'
-import { contentOf, type Item, listRows, type OpenList, withPlace } from '../changes/list-writer.ts'
+import {
+  type ChangeApplied,
+  type ChangeRejected,
+  type ChangeRequest,
+  createChangeRequest,
+  toChangeResult
+} from '../changes/change-log.ts'
+import { filterMissingRefs, type ItemContent } from '../changes/diff.ts'
+import { type Item, type LockedList, listWriter, toItemContent, withItemListId } from '../changes/list-writer.ts'
 import type { ItemRef } from '../ids.ts'
-import { handOnPictures, type NoRoomForPictures, picturesOf } from '../pictures/quota.ts'
-import { type Additions, addAll, additionsIn, makeRoom } from './add.ts'
-import { type NoneThere, type Nothing, onceEach, type Strict } from './bulk.ts'
+import { collectPictureHashes, copyPicturesToAccount, type PictureQuotaExceeded } from '../pictures/quota.ts'
+import { type AddItemsResult, addOrMergeItems, assertCapacity, toAddItemsResult } from './add.ts'
+import { dedupeItems, type ItemsNotFound, type NothingToDo, type StrictOption } from './bulk.ts'
 
-type NotCopied = { status: 'full' | 'sameList' | 'outOfBounds' } | NoRoomForPictures
-type NotMoved = { status: 'full' | 'sameList' | 'uidTaken' } | NoRoomForPictures | NoneThere
+type CopyRejection = { status: 'full' | 'sameList' | 'outOfBounds' } | PictureQuotaExceeded
+type MoveRejection = { status: 'full' | 'sameList' | 'uidTaken' } | PictureQuotaExceeded | ItemsNotFound
 
 /** Rules that move or copy items between lists that an account may use. */
-export function transferRules({ items, changes, members }: Store) {
+export function moveCopyOperations({ items, changes, members }: Store) {
   return {
     /**
      * Moves items to another list that the actor may write on. An item whose uid is in use there loses it. With `strict` that is
@@ -26,29 +32,39 @@ export function transferRules({ items, changes, members }: Store) {
       refs: readonly R[],
       to: ListId,
       key?: string,
-      { strict = false }: Strict = {}
-    ): Promise<Done<{ missing: R[]; to: { listId: number; version: number } | undefined }> | Refused | NotMoved> {
-      const asked = askedBy(list.actorId, key, 'move', list.id, to, refs.join())
-      const there = await members.accessTo(db, list.actorId, to)
-      const outcome = await changes.compose<NotMoved>(db, asked, async (tx, write) => {
-        const [from, target] = (await listRows.open(tx, [list, there], asked.at)) as [OpenList, OpenList]
-        if (from.id === target.id) throw new CalledOff({ status: 'sameList' })
-        const found = await chosen(tx, from, refs, strict)
-        await makeRoom(tx, target, found.length)
-        await handOnPictures(tx, picturesOf(found), from.ownerId, { ownerId: target.ownerId, ...asked })
-        const came = await listRows.move(tx, from, target, found)
-        if (strict && came.some(({ after }, index) => after?.uid !== found[index]?.uid)) {
-          throw new CalledOff<NotMoved>({ status: 'uidTaken' })
+      { strict = false }: StrictOption = {}
+    ): Promise<
+      | ChangeApplied<{ missing: R[]; to: { listId: number; version: number } | undefined }>
+      | ChangeRejected
+      | MoveRejection
+    > {
+      const changeRequest = createChangeRequest(list.actorId, key, 'move', list.id, to, refs.join())
+      const targetAccess = await members.resolveAccess(db, list.actorId, to)
+      const outcome = await changes.applyToLists<MoveRejection>(db, changeRequest, async (tx, recordChange) => {
+        const [from, target] = (await listWriter.lock(tx, [list, targetAccess], changeRequest.at)) as [
+          LockedList,
+          LockedList
+        ]
+        if (from.id === target.id) throw new Rollback({ status: 'sameList' })
+        const found = await findRequestedItems(tx, from, refs, strict)
+        await assertCapacity(tx, target, found.length)
+        await copyPicturesToAccount(tx, collectPictureHashes(found), from.ownerId, {
+          ownerId: target.ownerId,
+          ...changeRequest
+        })
+        const arrived = await listWriter.move(tx, from, target, found)
+        if (strict && arrived.some(({ after }, index) => after?.uid !== found[index]?.uid)) {
+          throw new Rollback<MoveRejection>({ status: 'uidTaken' })
         }
-        const left = found.map(item => ({ id: item.id, before: contentOf(item), after: null }))
+        const departed = found.map(item => ({ id: item.id, before: toItemContent(item), after: null }))
         const pair = { listId: from.id, version: from.version }
-        const made = await write(target, { kind: 'move', detail: { items: came, pair } }, 'pair')
-        return write(from, {
+        const targetChange = await recordChange(target, { kind: 'move', detail: { items: arrived, pair } }, 'pair')
+        return recordChange(from, {
           kind: 'move',
-          detail: { items: left, pair: { listId: made.listId, version: made.version } }
+          detail: { items: departed, pair: { listId: targetChange.listId, version: targetChange.version } }
         })
       })
-      return resultOf(outcome, ({ detail }) => ({ missing: missingOf(refs, detail), to: detail.pair }))
+      return toChangeResult(outcome, ({ detail }) => ({ missing: filterMissingRefs(refs, detail), to: detail.pair }))
     },
 
     /** Copies items to another list, unticked. With `strict`: all of them or none. `nothing`: none of them is there. */
@@ -58,11 +74,13 @@ export function transferRules({ items, changes, members }: Store) {
       refs: readonly ItemRef[],
       to: ListId,
       key?: string,
-      { merge = false, strict = false }: Strict & { merge?: boolean } = {}
-    ): Promise<Done<Additions> | Refused | NoneThere | NotCopied | Nothing> {
-      const asked = askedBy(list.actorId, key, 'copy', list.id, to, refs.join(), String(merge))
-      const there = await members.accessTo(db, list.actorId, to)
-      return copied(db, asked, list, there, { merge, strict }, (tx, from) => chosen(tx, from, refs, strict))
+      { merge = false, strict = false }: StrictOption & { merge?: boolean } = {}
+    ): Promise<ChangeApplied<AddItemsResult> | ChangeRejected | ItemsNotFound | CopyRejection | NothingToDo> {
+      const changeRequest = createChangeRequest(list.actorId, key, 'copy', list.id, to, refs.join(), String(merge))
+      const targetAccess = await members.resolveAccess(db, list.actorId, to)
+      return copyItems(db, changeRequest, list, targetAccess, { merge, strict }, (tx, from) =>
+        findRequestedItems(tx, from, refs, strict)
+      )
     },
 
     /**
@@ -74,46 +92,58 @@ export function transferRules({ items, changes, members }: Store) {
       list: ListAccess,
       from: ListId,
       key?: string,
-      { merge = true, strict = false }: Strict & { merge?: boolean } = {}
-    ): Promise<Done<Additions> | Refused | NotCopied | Nothing> {
-      const asked = askedBy(list.actorId, key, 'fill', list.id, from, String(merge))
-      const source = await members.accessTo(db, list.actorId, from)
-      return copied(db, asked, source, list, { merge, strict }, (tx, open) => listRows.all(tx, open))
+      { merge = true, strict = false }: StrictOption & { merge?: boolean } = {}
+    ): Promise<ChangeApplied<AddItemsResult> | ChangeRejected | CopyRejection | NothingToDo> {
+      const changeRequest = createChangeRequest(list.actorId, key, 'fill', list.id, from, String(merge))
+      const source = await members.resolveAccess(db, list.actorId, from)
+      return copyItems(db, changeRequest, source, list, { merge, strict }, (tx, sourceList) =>
+        listWriter.findAll(tx, sourceList)
+      )
     }
   }
 
   /** Finds the items that were asked for, each once. @throws CalledOff with `strict`, when one is missing */
-  async function chosen(tx: Db, list: OpenList, refs: readonly ItemRef[], strict: boolean): Promise<Item[]> {
-    const found = await listRows.find(tx, list, refs)
+  async function findRequestedItems(
+    tx: Db,
+    list: LockedList,
+    refs: readonly ItemRef[],
+    strict: boolean
+  ): Promise<Item[]> {
+    const found = await listWriter.find(tx, list, refs)
     const missing = refs.filter(ref => !found.has(ref))
-    if (strict && missing.length > 0) throw new CalledOff<NoneThere>({ status: 'notThere', missing })
-    return onceEach(found.values())
+    if (strict && missing.length > 0) throw new Rollback<ItemsNotFound>({ status: 'notThere', missing })
+    return dedupeItems(found.values())
   }
 
-  async function copied<R extends { status: string } = never>(
+  async function copyItems<R extends { status: string } = never>(
     db: DbSession,
-    asked: Asked,
+    changeRequest: ChangeRequest,
     source: ListAccess,
     target: ListAccess,
     { merge, strict }: { merge: boolean; strict: boolean },
-    read: (tx: Db, from: OpenList) => Promise<readonly Item[]>
-  ): Promise<Done<Additions> | Refused | NotCopied | Nothing | R> {
+    readItems: (tx: Db, from: LockedList) => Promise<readonly Item[]>
+  ): Promise<ChangeApplied<AddItemsResult> | ChangeRejected | CopyRejection | NothingToDo | R> {
     // The list that is copied from does not change, so reading it need not wait for those who write there.
-    const from = await items.list(db, source)
-    const outcome = await changes.decide<NotCopied | Nothing | R>(db, asked, target, async (tx, list) => {
-      if (!from) throw new CalledOff({ status: 'noList' })
-      if (list.id === from.id) throw new CalledOff<NotCopied>({ status: 'sameList' })
-      const found = await read(tx, withPlace(from))
-      if (found.length === 0 && !strict) throw new CalledOff<Nothing>({ status: 'nothing' })
-      const contents = found.map(item => ({ ...contentOf(item), uid: null, doneAt: null }))
-      const became = await addAll(tx, list, contents, merge)
-      const pictures = picturesOf(became.items.map(({ after }) => after))
-      await handOnPictures(tx, pictures, from.ownerId, { ownerId: list.ownerId, ...asked })
-      const added = became.items.flatMap(({ before, after }) =>
-        before === null && after ? [after as ItemContent] : []
-      )
-      return { kind: 'copy', detail: { ...became, from: from.id }, added }
-    })
-    return resultOf(outcome, additionsIn)
+    const from = await items.findList(db, source)
+    const outcome = await changes.applyToList<CopyRejection | NothingToDo | R>(
+      db,
+      changeRequest,
+      target,
+      async (tx, list) => {
+        if (!from) throw new Rollback({ status: 'noList' })
+        if (list.id === from.id) throw new Rollback<CopyRejection>({ status: 'sameList' })
+        const found = await readItems(tx, withItemListId(from))
+        if (found.length === 0 && !strict) throw new Rollback<NothingToDo>({ status: 'nothing' })
+        const contents = found.map(item => ({ ...toItemContent(item), uid: null, doneAt: null }))
+        const result = await addOrMergeItems(tx, list, contents, merge)
+        const pictures = collectPictureHashes(result.items.map(({ after }) => after))
+        await copyPicturesToAccount(tx, pictures, from.ownerId, { ownerId: list.ownerId, ...changeRequest })
+        const added = result.items.flatMap(({ before, after }) =>
+          before === null && after ? [after as ItemContent] : []
+        )
+        return { kind: 'copy', detail: { ...result, from: from.id }, added }
+      }
+    )
+    return toChangeResult(outcome, toAddItemsResult)
   }
 }

@@ -1,25 +1,25 @@
 import type { Store } from '../../open-store.ts'
-import { addingRules } from './add.ts'
-import { manyItemsRules } from './bulk.ts'
-import { oneItemRules } from './edit.ts'
-import { transferRules } from './move-copy.ts'
-import { readingRules } from './read.ts'
+import { addItemOperations } from './add.ts'
+import { bulkItemOperations } from './bulk.ts'
+import { singleItemOperations } from './edit.ts'
+import { moveCopyOperations } from './move-copy.ts'
+import { itemReadOperations } from './read.ts'
 
-export type { Done, Refused } from '../changes/change-log.ts'
+export type { ChangeApplied, ChangeRejected } from '../changes/change-log.ts'
 export type { Item } from '../changes/list-writer.ts'
-export { type Added, type Additions, type Again, itemOf, type NewItem } from './add.ts'
-export type { Edits, NotEdited } from './edit.ts'
+export { type AddedItem, type AddItemsResult, type DuplicateItem, type NewItem, toNewItem } from './add.ts'
+export type { EditRejection, ItemEdits } from './edit.ts'
 export type { FoundItem } from './queries.ts'
-export { type ListInfo, listInfo, type Part } from './read.ts'
+export { type ItemBatch, type ListInfo, toListInfo } from './read.ts'
 export { MAX_ITEMS } from './schema.ts'
 
-export type Carts = ReturnType<typeof cartRules>
+export type ItemService = ReturnType<typeof createItemService>
 
 /** All that can be done with what is on a list. */
-export const cartRules = (store: Store) => ({
-  ...readingRules(store),
-  ...oneItemRules(store),
-  ...addingRules(store),
-  ...manyItemsRules(store),
-  ...transferRules(store)
+export const createItemService = (store: Store) => ({
+  ...itemReadOperations(store),
+  ...singleItemOperations(store),
+  ...addItemOperations(store),
+  ...bulkItemOperations(store),
+  ...moveCopyOperations(store)
 })

@@ -1,28 +1,34 @@
-import type { FilesError, FilesProblem } from '../../files/errors.ts'
+import type { FileStoreError, FileStoreProblem } from '../../files/errors.ts'
 import type { MessageKey } from '../../i18n/index.ts'
-import { type AppError, picturesAway, picturesOff, storageFull, tooBusy } from '../../shared/errors.ts'
+import {
+  type AppError,
+  picturesDisabledError,
+  picturesUnavailableError,
+  serverBusyError,
+  storageFullError
+} from '../../shared/errors.ts'
 
-const TEXTS = {
+const MESSAGE_KEYS = {
   off: 'pictures.off',
   away: 'pictures.away',
   foreign: 'pictures.away',
   full: 'pictures.full',
   busy: 'picture.busy'
-} as const satisfies Record<FilesProblem, MessageKey>
+} as const satisfies Record<FileStoreProblem, MessageKey>
 
 /** The key of the message that explains a problem with the folder. */
-export const problemText = (problem: FilesProblem) => TEXTS[problem]
+export const getStorageProblemKey = (problem: FileStoreProblem) => MESSAGE_KEYS[problem]
 
 /** The error for a request that cannot do without the folder. */
-export function failureOf(error: FilesError): AppError {
+export function toPictureStorageError(error: FileStoreError): AppError {
   switch (error.problem) {
     case 'off':
-      return picturesOff()
+      return picturesDisabledError()
     case 'full':
-      return storageFull(error)
+      return storageFullError(error)
     case 'busy':
-      return tooBusy()
+      return serverBusyError()
     default:
-      return picturesAway(error)
+      return picturesUnavailableError(error)
   }
 }

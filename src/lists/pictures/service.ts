@@ -1,41 +1,41 @@
-import type { Files } from '../../files/files.ts'
-import { hashOf } from '../../files/folder.ts'
-import type { NotTaken } from '../../files/jobs.ts'
+import type { FileStore } from '../../files/files.ts'
+import { hashContent } from '../../files/folder.ts'
+import type { PictureRejection } from '../../files/jobs.ts'
 import type { Store } from '../../open-store.ts'
 import type { Db, DbSession } from '../../store/db-session.ts'
-import { CalledOff } from '../../store/errors.ts'
+import { Rollback } from '../../store/errors.ts'
 import type { ListAccess } from '../access.ts'
 import {
-  type Asked,
-  askedBy,
-  type Done,
+  type ChangeApplied,
+  type ChangeOutcome,
+  type ChangeRejected,
+  type ChangeRequest,
+  createChangeRequest,
   isStale,
-  type Made,
-  type Outcome,
-  type Refused,
-  resultOf,
-  type Seen,
-  versionsOf
+  type Precondition,
+  preconditionDigestParts,
+  type RecordedChange,
+  toChangeResult
 } from '../changes/change-log.ts'
-import { idIn } from '../changes/diff.ts'
-import { contentOf, type Item, listRows, type OpenList } from '../changes/list-writer.ts'
+import { getChangedItemId } from '../changes/diff.ts'
+import { type Item, type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
 import type { ItemRef } from '../ids.ts'
-import { itemChanger, type NotThere, type Stale } from '../items/edit.ts'
-import { hashesIn, isHash, joined, MAX_OF_ITEM } from './hashes.ts'
-import { addPictures, type NoRoomForPictures } from './quota.ts'
+import { createItemChanger, type ItemNotFound, type StaleItem } from '../items/edit.ts'
+import { isPictureHash, joinPictureHashes, MAX_PICTURES_PER_ITEM, parsePictureHashes } from './hashes.ts'
+import { addPicturesToAccount, type PictureQuotaExceeded } from './quota.ts'
 
 /** The deadline for the database, which begins when the files are written. */
-const WRITE_MS = 8000
+const DB_TIMEOUT_MS = 8000
 /** Rows that are read at a time. */
-const PART = 100
+const BATCH_SIZE = 100
 
 /** `notTaken`: the upload is no usable picture. `tooManyPictures`: the item has three. */
-type NotAdded =
-  | NotThere
-  | Stale
-  | { status: 'notTaken'; why: NotTaken }
+type AddPictureRejection =
+  | ItemNotFound
+  | StaleItem
+  | { status: 'notTaken'; why: PictureRejection }
   | { status: 'tooManyPictures' }
-  | NoRoomForPictures
+  | PictureQuotaExceeded
 
 interface AddedPicture {
   /** The id of the item. */
@@ -45,29 +45,29 @@ interface AddedPicture {
   isNew: boolean
 }
 
-export type Pictures = ReturnType<typeof pictureRules>
+export type PictureService = ReturnType<typeof createPictureService>
 
-export function pictureRules({ changes, items, pictures }: Store, files: Files) {
-  const toOne = itemChanger({ changes })
+export function createPictureService({ changes, items, pictures }: Store, files: FileStore) {
+  const changeItem = createItemChanger({ changes })
 
   /** Changes the pictures of an item to those that `next` returns. Undefined leaves them as they are. */
-  const change = <R extends { status: string } = never>(
+  const changePictures = <R extends { status: string } = never>(
     db: DbSession,
-    asked: Asked,
+    changeRequest: ChangeRequest,
     list: ListAccess,
     ref: ItemRef,
-    seen: Seen,
-    next: (tx: Db, list: OpenList, had: string[]) => Promise<string[] | undefined>
+    precondition: Precondition,
+    getHashes: (tx: Db, list: LockedList, current: string[]) => Promise<string[] | undefined>
   ) =>
-    toOne<R>(db, asked, list, ref, seen, async (tx, open, item) => {
+    changeItem<R>(db, changeRequest, list, ref, precondition, async (tx, locked, item) => {
       const { id } = item
-      const hashes = await next(tx, open, hashesIn(item.pictures))
+      const hashes = await getHashes(tx, locked, parsePictureHashes(item.pictures))
       if (!hashes) return { kind: 'picture', detail: { items: [{ id, before: {}, after: {} }] } }
-      const now = joined(hashes)
-      await listRows.set(tx, open, id, { ...contentOf(item), pictures: now })
+      const updated = joinPictureHashes(hashes)
+      await listWriter.update(tx, locked, id, { ...toItemContent(item), pictures: updated })
       return {
         kind: 'picture',
-        detail: { items: [{ id, before: { pictures: item.pictures }, after: { pictures: now } }] }
+        detail: { items: [{ id, before: { pictures: item.pictures }, after: { pictures: updated } }] }
       }
     })
 
@@ -83,37 +83,59 @@ export function pictureRules({ changes, items, pictures }: Store, files: Files) 
       db: DbSession,
       list: ListAccess,
       ref: ItemRef,
-      sent: Uint8Array,
+      upload: Uint8Array,
       key?: string,
-      seen: Seen = {}
-    ): Promise<Done<AddedPicture> | Refused | NotAdded> {
-      const askedFor = (of: string) => askedBy(list.actorId, key, 'picture', list.id, ref, of, ...versionsOf(seen))
-      const before =
-        key === undefined ? undefined : await changes.earlier(db, askedFor(''), () => askedFor(hashOf(sent)).digest)
-      if (before?.status === 'reused') return before
-      const known = before && addedIn(before)
-      if (before && known) return resultOf(before as Outcome, () => known)
-      if (!before) {
+      precondition: Precondition = {}
+    ): Promise<ChangeApplied<AddedPicture> | ChangeRejected | AddPictureRejection> {
+      const createRequest = (uploadHash: string) =>
+        createChangeRequest(
+          list.actorId,
+          key,
+          'picture',
+          list.id,
+          ref,
+          uploadHash,
+          ...preconditionDigestParts(precondition)
+        )
+      const earlier =
+        key === undefined
+          ? undefined
+          : await changes.findEarlierOutcome(db, createRequest(''), () => createRequest(hashContent(upload)).digest)
+      if (earlier?.status === 'reused') return earlier
+      const earlierPicture = earlier && findAddedPicture(earlier)
+      if (earlier && earlierPicture) return toChangeResult(earlier as ChangeOutcome, () => earlierPicture)
+      if (!earlier) {
         const item = await items.find(db, list, ref)
         if (!item) return { status: 'notThere' }
-        if (isStale(seen, item.version)) return { status: 'stale', item }
+        if (isStale(precondition, item.version)) return { status: 'stale', item }
       }
-      const scaled = await files.scale(sent)
+      const scaled = await files.scale(upload)
       if ('refused' in scaled) return { status: 'notTaken', why: scaled.refused }
-      const { picture, small, width, height, of } = scaled
-      const [hash, smallHash] = (await files.keep([picture, small])) as [string, string]
-      const asked = askedFor(of)
-      const outcome = await change<NotAdded>(db.next(WRITE_MS), asked, list, ref, seen, async (tx, list, had) => {
-        if (had.includes(hash)) return undefined
-        if (had.length >= MAX_OF_ITEM) throw new CalledOff<NotAdded>({ status: 'tooManyPictures' })
-        const { ownerId } = list
-        if (!(await pictures.touch(tx, ownerId, hash))) {
-          const bytes = picture.length + small.length
-          await addPictures(tx, [{ hash, smallHash, bytes, width, height }], { ownerId, ...asked })
+      const { picture, thumbnail, width, height, uploadHash } = scaled
+      const [hash, smallHash] = (await files.write([picture, thumbnail])) as [string, string]
+      const changeRequest = createRequest(uploadHash)
+      const outcome = await changePictures<AddPictureRejection>(
+        db.withNewDeadline(DB_TIMEOUT_MS),
+        changeRequest,
+        list,
+        ref,
+        precondition,
+        async (tx, list, current) => {
+          if (current.includes(hash)) return undefined
+          if (current.length >= MAX_PICTURES_PER_ITEM)
+            throw new Rollback<AddPictureRejection>({ status: 'tooManyPictures' })
+          const { ownerId } = list
+          if (!(await pictures.touch(tx, ownerId, hash))) {
+            const bytes = picture.length + thumbnail.length
+            await addPicturesToAccount(tx, [{ hash, smallHash, bytes, width, height }], { ownerId, ...changeRequest })
+          }
+          return [...current, hash]
         }
-        return [...had, hash]
-      })
-      return resultOf(outcome, made => addedIn(made) ?? { id: idIn(made), hash, isNew: false })
+      )
+      return toChangeResult(
+        outcome,
+        change => findAddedPicture(change) ?? { id: getChangedItemId(change), hash, isNew: false }
+      )
     },
 
     /**
@@ -126,21 +148,29 @@ export function pictureRules({ changes, items, pictures }: Store, files: Files) 
       ref: ItemRef,
       hash: string,
       key?: string,
-      { strict = false, ...seen }: Seen & { strict?: boolean } = {}
-    ): Promise<Done<{ found: boolean }> | Refused | NotThere | Stale> {
-      const asked = askedBy(list.actorId, key, 'no picture', list.id, ref, hash, ...versionsOf(seen))
-      const outcome = await change(db, asked, list, ref, seen, async (_tx, _list, had) => {
-        if (had.includes(hash)) return had.filter(other => other !== hash)
-        if (strict) throw new CalledOff<NotThere>({ status: 'notThere' })
+      { strict = false, ...precondition }: Precondition & { strict?: boolean } = {}
+    ): Promise<ChangeApplied<{ found: boolean }> | ChangeRejected | ItemNotFound | StaleItem> {
+      const changeRequest = createChangeRequest(
+        list.actorId,
+        key,
+        'no picture',
+        list.id,
+        ref,
+        hash,
+        ...preconditionDigestParts(precondition)
+      )
+      const outcome = await changePictures(db, changeRequest, list, ref, precondition, async (_tx, _list, current) => {
+        if (current.includes(hash)) return current.filter(other => other !== hash)
+        if (strict) throw new Rollback<ItemNotFound>({ status: 'notThere' })
         return undefined
       })
-      return resultOf(outcome, ({ detail }) => ({ found: detail.items[0]?.before?.pictures !== undefined }))
+      return toChangeResult(outcome, ({ detail }) => ({ found: detail.items[0]?.before?.pictures !== undefined }))
     },
 
     /** The name of a picture's file, large or small, for whoever may see the list; undefined for all others. */
-    async fileOf(db: DbSession, list: ListAccess, hash: unknown, isSmall: boolean): Promise<string | undefined> {
-      if (!isHash(hash)) return undefined
-      const found = await pictures.ofList(db, list, hash)
+    async findFileName(db: DbSession, list: ListAccess, hash: unknown, isSmall: boolean): Promise<string | undefined> {
+      if (!isPictureHash(hash)) return undefined
+      const found = await pictures.findForList(db, list, hash)
       return found && (isSmall ? found.smallHash : found.hash)
     },
 
@@ -148,33 +178,33 @@ export function pictureRules({ changes, items, pictures }: Store, files: Files) 
      * Yields an account's pictures at full size, one at a time, and skips those whose file is lost.
      * @throws FilesError
      */
-    async *allOf(
+    async *iterateByAccount(
       db: DbSession,
       accountId: number
     ): AsyncGenerator<{ hash: string; addedAt: number; content: Uint8Array }> {
-      let place = ''
+      let cursor = ''
       while (true) {
-        const some = await pictures.ofAccount(db.next(WRITE_MS), accountId, place, PART)
-        for (const { hash, addedAt } of some) {
+        const batch = await pictures.findByAccount(db.withNewDeadline(DB_TIMEOUT_MS), accountId, cursor, BATCH_SIZE)
+        for (const { hash, addedAt } of batch) {
           const content = await files.read(hash)
           if (content) yield { hash, addedAt, content }
         }
-        if (some.length < PART) return
-        place = some.at(-1)?.hash ?? ''
+        if (batch.length < BATCH_SIZE) return
+        cursor = batch.at(-1)?.hash ?? ''
       }
     },
 
     /** Those of these hashes that the account still has: one that no item has named for a month is not among them. */
-    stored: async (db: DbSession, accountId: number, hashes: readonly string[]): Promise<Set<string>> =>
-      new Set((await pictures.some(db, accountId, hashes)).map(({ hash }) => hash)),
+    findStoredHashes: async (db: DbSession, accountId: number, hashes: readonly string[]): Promise<Set<string>> =>
+      new Set((await pictures.findByHashes(db, accountId, hashes)).map(({ hash }) => hash)),
 
     /** Those of an item, in the order in which they were added. */
-    hashesOf: ({ pictures: named }: Pick<Item, 'pictures'>): string[] => hashesIn(named)
+    getHashes: ({ pictures: column }: Pick<Item, 'pictures'>): string[] => parsePictureHashes(column)
   }
 }
 
 /** What a change added; undefined where the item had it. */
-function addedIn(made: Made): AddedPicture | undefined {
-  const hash = hashesIn(made.detail.items[0]?.after?.pictures).at(-1)
-  return hash === undefined ? undefined : { id: idIn(made), hash, isNew: true }
+function findAddedPicture(change: RecordedChange): AddedPicture | undefined {
+  const hash = parsePictureHashes(change.detail.items[0]?.after?.pictures).at(-1)
+  return hash === undefined ? undefined : { id: getChangedItemId(change), hash, isNew: true }
 }

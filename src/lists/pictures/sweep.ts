@@ -1,17 +1,17 @@
 import { randomBytes, randomInt } from 'node:crypto'
-import type { Files } from '../../files/files.ts'
+import type { FileStore } from '../../files/files.ts'
 import type { Store } from '../../open-store.ts'
-import { KEEP_UNNAMED_MS } from './hashes.ts'
+import { UNUSED_PICTURE_RETENTION_MS } from './hashes.ts'
 
 const DAY_MS = 24 * 60 * 60_000
 /** A younger file may belong to an upload whose row is not written yet. */
-const KEEP_FILES_MS = DAY_MS
-const ROWS = 200
+const MIN_FILE_AGE_MS = DAY_MS
+const ROW_BATCH_SIZE = 200
 /** How many of the 256 subfolders one round checks. */
-const PARTS = 16
-const FILES_OF_PART = 1000
+const SUBFOLDERS_PER_ROUND = 16
+const MAX_FILES_PER_SUBFOLDER = 1000
 /** Files that are looked for in the database, and set aside, at a time. */
-const AT_ONCE = 64
+const FILE_BATCH_SIZE = 64
 
 interface SweepOptions {
   now?: number
@@ -24,65 +24,65 @@ interface SweepOptions {
  * One round, on any server: forgets pictures that no item has named for a month, and takes away files that no row names. A
  * round looks at some of them, from a place of its own, so that all are looked at within hours. How many rows and files went.
  */
-export async function sweep(store: Store, files: Files, options: SweepOptions = {}): Promise<number> {
+export async function sweepPictures(store: Store, files: FileStore, options: SweepOptions = {}): Promise<number> {
   if (files.problem !== undefined) return 0
-  return (await forget(store, options)) + (await takeAway(store, files, options))
+  return (await deleteUnusedRows(store, options)) + (await deleteOrphanedFiles(store, files, options))
 }
 
-async function forget(
-  { beginJob, pictures }: Store,
+async function deleteUnusedRows(
+  { createJobSession, pictures }: Store,
   { now = Date.now(), whole = false }: SweepOptions
 ): Promise<number> {
   let removed = 0
-  let place = whole ? '' : randomBytes(32).toString('hex')
+  let cursor = whole ? '' : randomBytes(32).toString('hex')
   while (true) {
-    const rows = await pictures.after(beginJob('sweeping pictures'), place, ROWS)
+    const rows = await pictures.findBatchAfter(createJobSession('sweeping pictures'), cursor, ROW_BATCH_SIZE)
     for (const row of rows) {
-      const db = beginJob('sweeping pictures')
+      const db = createJobSession('sweeping pictures')
       const { accountId, hash, unnamedSince } = row
-      if (await pictures.isNamedByItem(db, accountId, hash)) {
-        if (unnamedSince !== null) await db.repeatable(() => pictures.setUnnamed(db, row, null))
-      } else if (unnamedSince === null) await db.repeatable(() => pictures.setUnnamed(db, row, now))
-      else if (unnamedSince < now - KEEP_UNNAMED_MS) {
+      if (await pictures.isReferencedByItem(db, accountId, hash)) {
+        if (unnamedSince !== null) await db.withRetry(() => pictures.setUnusedSince(db, row, null))
+      } else if (unnamedSince === null) await db.withRetry(() => pictures.setUnusedSince(db, row, now))
+      else if (unnamedSince < now - UNUSED_PICTURE_RETENTION_MS) {
         // It was restored and removed again meanwhile, so its month starts anew.
-        if (await pictures.isNamedByChange(db, accountId, hash, now - KEEP_UNNAMED_MS)) {
-          await db.repeatable(() => pictures.setUnnamed(db, row, now))
-        } else removed += await db.repeatable(() => pictures.remove(db, row))
+        if (await pictures.isReferencedByChange(db, accountId, hash, now - UNUSED_PICTURE_RETENTION_MS)) {
+          await db.withRetry(() => pictures.setUnusedSince(db, row, now))
+        } else removed += await db.withRetry(() => pictures.remove(db, row))
       }
     }
-    if (!whole || rows.length < ROWS) return removed
-    place = rows.at(-1)?.hash ?? ''
+    if (!whole || rows.length < ROW_BATCH_SIZE) return removed
+    cursor = rows.at(-1)?.hash ?? ''
   }
 }
 
-async function takeAway(store: Store, files: Files, options: SweepOptions): Promise<number> {
-  const { keepFilesMs = KEEP_FILES_MS, whole = false } = options
+async function deleteOrphanedFiles(store: Store, files: FileStore, options: SweepOptions): Promise<number> {
+  const { keepFilesMs = MIN_FILE_AGE_MS, whole = false } = options
   let removed = 0
-  const parts = whole ? 256 : PARTS
+  const subfolderCount = whole ? 256 : SUBFOLDERS_PER_ROUND
   const first = whole ? 0 : randomInt(256)
-  for (let n = 0; n < parts; n++) {
-    const hashes = await files.old((first + n) % 256, keepFilesMs, FILES_OF_PART)
-    for (let start = 0; start < hashes.length; start += AT_ONCE) {
-      const some = hashes.slice(start, start + AT_ONCE)
-      const named = await namedOf(store, some)
-      const aside = await files.setAside(
-        some.filter(hash => !named.has(hash)),
+  for (let n = 0; n < subfolderCount; n++) {
+    const hashes = await files.listOld((first + n) % 256, keepFilesMs, MAX_FILES_PER_SUBFOLDER)
+    for (let start = 0; start < hashes.length; start += FILE_BATCH_SIZE) {
+      const batch = hashes.slice(start, start + FILE_BATCH_SIZE)
+      const referenced = await findReferenced(store, batch)
+      const quarantined = await files.setAside(
+        batch.filter(hash => !referenced.has(hash)),
         keepFilesMs
       )
       // An upload of the same file meanwhile either wrote it again, or has its row by now.
-      const late = await namedOf(store, aside)
-      await files.takeAway(
-        aside.filter(hash => !late.has(hash)),
-        [...late],
+      const newlyReferenced = await findReferenced(store, quarantined)
+      await files.finishSweep(
+        quarantined.filter(hash => !newlyReferenced.has(hash)),
+        [...newlyReferenced],
         keepFilesMs
       )
-      removed += aside.length - late.size
+      removed += quarantined.length - newlyReferenced.size
     }
   }
   return removed
 }
 
-async function namedOf({ beginJob, pictures }: Store, hashes: string[]): Promise<Set<string>> {
+async function findReferenced({ createJobSession, pictures }: Store, hashes: string[]): Promise<Set<string>> {
   if (hashes.length === 0) return new Set()
-  return pictures.named(beginJob('sweeping pictures'), hashes)
+  return pictures.findReferencedHashes(createJobSession('sweeping pictures'), hashes)
 }

@@ -1,18 +1,18 @@
-import type { Field } from '../../shared/field-error.ts'
-import { fold } from '../../shared/text.ts'
-import { knownUnit, readUnit } from '../items/quantity.ts'
+import type { FieldResult } from '../../shared/field-error.ts'
+import { foldText } from '../../shared/text.ts'
+import { findStandardUnit, parseUnitField } from '../items/quantity.ts'
 import { joinShops } from '../shops/shop-names.ts'
-import { type Amount, isPrice, readAlone } from './amount.ts'
-import { checkTexts, type Own, readLine } from './line.ts'
-import { unmarked } from './marks.ts'
-import { containers, measures } from './words.ts'
+import { type Amount, isPrice, parseBareAmount } from './amount.ts'
+import { type ParsedItem, parseItemLine, validateNameAndShop } from './line.ts'
+import { stripListMarkers } from './marks.ts'
+import { CONTAINER_UNITS, MEASURE_UNITS } from './words.ts'
 
 /** Rows of a spreadsheet or a table: a cell for the name, and others for how much of it, and where. */
 
-export type Column = 'name' | 'quantity' | 'unit' | 'shop' | 'done' | 'note' | 'count' | 'other'
+export type ItemColumn = 'name' | 'quantity' | 'unit' | 'shop' | 'done' | 'note' | 'count' | 'other'
 
 /** What people call the columns of a list, folded. */
-const headings: Readonly<Record<Column, string>> = {
+const COLUMN_NAMES: Readonly<Record<ItemColumn, string>> = {
   name:
     'nome|artigo|artigos|produto|produtos|item|itens|descricao|ingrediente|ingredientes|compras|lista|lista de compras|o que|name|items|' +
     'product|products|article|description|ingredient|ingredients|shopping list|what|nombre|articulo|articulos|producto|productos|descripcion|food|alimento|comida',
@@ -26,140 +26,147 @@ const headings: Readonly<Record<Column, string>> = {
     'preco|precos|preco unitario|valor|custo|total|subtotal|categoria|seccao|secao|corredor|marca|price|unit price|cost|category|' +
     'section|aisle|department|brand|precio|precios|precio unitario|importe|coste|seccion|pasillo'
 }
-const columnOf = new Map(
-  (Object.keys(headings) as Column[]).flatMap(column =>
-    headings[column].split('|').map(name => [name, column] as const)
+const columnsByName = new Map(
+  (Object.keys(COLUMN_NAMES) as ItemColumn[]).flatMap(column =>
+    COLUMN_NAMES[column].split('|').map(name => [name, column] as const)
   )
 )
 
 /** What is in a column, by what people call it. */
-export const columnNamed = (name: string): Column | undefined => columnOf.get(fold(name).replace(/[.:?]$/, ''))
+export const findColumnByHeader = (name: string): ItemColumn | undefined =>
+  columnsByName.get(foldText(name).replace(/[.:?]$/, ''))
 
-export interface Table {
+export interface TableHeader {
   /** The delimiter. */
-  sign: string
+  delimiter: string
   /** The cells of the header. */
   names: readonly string[]
   /** What is in them; undefined: something else. */
-  columns: readonly (Column | undefined)[]
+  columns: readonly (ItemColumn | undefined)[]
 }
 
-export type Row = Own & { note: string }
+export type ParsedRow = ParsedItem & { note: string }
 
 /** Only this many cells are searched for a quantity or a shop. */
 const MAX_CELLS = 12
 
 /** A cell may stand in quotes, each of its own twice. */
-const split = (line: string, sign: string): string[] =>
-  Array.from(`${line}${sign}`.matchAll(new RegExp(`("(?:[^"]|"")*"|[^${sign}]*)[${sign}]`, 'g')), ([, cell = '']) =>
-    (/^".*"$/.test(cell) ? cell.slice(1, -1).replace(/""/g, '"') : cell).replace(/\s+/g, ' ').trim()
+const splitCells = (line: string, delimiter: string): string[] =>
+  Array.from(
+    `${line}${delimiter}`.matchAll(new RegExp(`("(?:[^"]|"")*"|[^${delimiter}]*)[${delimiter}]`, 'g')),
+    ([, cell = '']) => (/^".*"$/.test(cell) ? cell.slice(1, -1).replace(/""/g, '"') : cell).replace(/\s+/g, ' ').trim()
   )
 
 /** As Markdown has its rows. */
-const inPipes = /^\|(.*)\|$/
-const withoutPipes = (line: string): string => inPipes.exec(line.trim())?.[1] ?? line
+const MARKDOWN_ROW = /^\|(.*)\|$/
+const stripOuterPipes = (line: string): string => MARKDOWN_ROW.exec(line.trim())?.[1] ?? line
 
 /** Reads a header line; undefined if the line is none. */
-export function tableOf(line: string): Table | undefined {
-  const sign = ['\t', '|', ';', ','].find(one => withoutPipes(line).includes(one))
+export function parseTableHeader(line: string): TableHeader | undefined {
+  const delimiter = ['\t', '|', ';', ','].find(candidate => stripOuterPipes(line).includes(candidate))
   // With a bullet it is an item of our own lists, whatever that is called.
-  if (!sign || /^- /.test(line)) return undefined
-  const names = split(withoutPipes(line), sign)
-  const columns = names.map(columnNamed)
-  return columns.includes('name') && columns.filter(Boolean).length > 1 ? { sign, names, columns } : undefined
+  if (!delimiter || /^- /.test(line)) return undefined
+  const names = splitCells(stripOuterPipes(line), delimiter)
+  const columns = names.map(findColumnByHeader)
+  return columns.includes('name') && columns.filter(Boolean).length > 1 ? { delimiter, names, columns } : undefined
 }
 
 /** The cells of a line, which is `text` without its marks; undefined where it is no row of a table. */
-export function cellsIn(line: string, text: string, table?: Table): string[] | undefined {
-  if (table && withoutPipes(line).includes(table.sign)) return split(withoutPipes(line), table.sign)
-  if (text.includes('\t')) return split(text, '\t')
-  if (inPipes.test(line.trim())) return split(withoutPipes(line), '|')
+export function splitTableRow(line: string, text: string, header?: TableHeader): string[] | undefined {
+  if (header && stripOuterPipes(line).includes(header.delimiter))
+    return splitCells(stripOuterPipes(line), header.delimiter)
+  if (text.includes('\t')) return splitCells(text, '\t')
+  if (MARKDOWN_ROW.test(line.trim())) return splitCells(stripOuterPipes(line), '|')
   // A line with quotes, or with a bullet as in our own lists, is no row.
   return /^- |"/.test(line)
     ? undefined
     : ['|', ';']
-        .map(sign => split(line, sign))
-        .find(cells => cells.length > 2 && cells.slice(1, MAX_CELLS).some(cell => readAlone(cell)))
+        .map(delimiter => splitCells(line, delimiter))
+        .find(cells => cells.length > 2 && cells.slice(1, MAX_CELLS).some(cell => parseBareAmount(cell)))
 }
 
-const isYes = /^(?:true|verdadeiro|verdadero|sim|s[ií]|yes|x)$/i
-const isNo = /^(?:false|falso|n[ãa]o|no)$/i
-const isTicked = (cell: string): boolean => isYes.test(cell) || (unmarked(cell).text === '' && unmarked(cell).done)
+const YES_WORD = /^(?:true|verdadeiro|verdadero|sim|s[ií]|yes|x)$/i
+const NO_WORD = /^(?:false|falso|n[ãa]o|no)$/i
+const isTicked = (cell: string): boolean =>
+  YES_WORD.test(cell) || (stripListMarkers(cell).text === '' && stripListMarkers(cell).done)
 const isUnit = (word: string): boolean =>
-  knownUnit(word) !== undefined || containers.has(fold(word)) || measures.includes(fold(word))
+  findStandardUnit(word) !== undefined || CONTAINER_UNITS.has(foldText(word)) || MEASURE_UNITS.includes(foldText(word))
 
 /** What is in which cell, where no line above says it: the name, then or before it how much of it, then the shop. */
-export function guessColumns(all: readonly string[]): (Column | undefined)[] {
-  const cells = all.slice(0, MAX_CELLS)
-  const columns = cells.map((cell): Column | undefined => (isNo.test(cell) || isTicked(cell) ? 'done' : undefined))
-  const free = (from: number, fits: (cell: string, index: number) => boolean) =>
-    cells.findIndex((cell, index) => index >= from && !columns[index] && cell !== '' && fits(cell, index))
-  const put = (index: number, column: Column) => {
+export function guessColumns(allCells: readonly string[]): (ItemColumn | undefined)[] {
+  const cells = allCells.slice(0, MAX_CELLS)
+  const columns = cells.map((cell): ItemColumn | undefined =>
+    NO_WORD.test(cell) || isTicked(cell) ? 'done' : undefined
+  )
+  const findUnassigned = (from: number, matches: (cell: string, index: number) => boolean) =>
+    cells.findIndex((cell, index) => index >= from && !columns[index] && cell !== '' && matches(cell, index))
+  const assign = (index: number, column: ItemColumn) => {
     if (index >= 0) columns[index] = column
   }
   const units = cells.map(isUnit)
-  const alone = cells.map(readAlone)
+  const bareAmounts = cells.map(parseBareAmount)
   // `1.500` is one only with its unit, and a price stands behind the name.
   const amounts = cells.map(
     (cell, index) =>
-      (alone[index] !== undefined && (index === 0 || !isPrice(cell))) ||
-      (units[index + 1] && readAlone(`${cell} ${cells[index + 1]}`) !== undefined)
+      (bareAmounts[index] !== undefined && (index === 0 || !isPrice(cell))) ||
+      (units[index + 1] && parseBareAmount(`${cell} ${cells[index + 1]}`) !== undefined)
   )
   const isAmount = (_: string, index: number) => amounts[index] === true
   const isUnitAt = (index: number) => units[index] === true && amounts[index - 1] === true
-  const name = free(0, (cell, index) => /\p{L}/u.test(cell) && !isAmount(cell, index) && !isUnitAt(index))
-  put(name, 'name')
+  const name = findUnassigned(0, (cell, index) => /\p{L}/u.test(cell) && !isAmount(cell, index) && !isUnitAt(index))
+  assign(name, 'name')
   // Before the name it may count the rows; behind it a price has decimals.
-  const [before, after] = [free(0, isAmount), free(name, isAmount)]
+  const [before, after] = [findUnassigned(0, isAmount), findUnassigned(name, isAmount)]
   const isCount = before >= 0 && before < name && /^\d+$/.test(cells[after] ?? '')
   const quantity = isCount ? after : before
-  put(before, isCount ? 'count' : 'quantity')
-  put(quantity, 'quantity')
-  if (isUnitAt(quantity + 1) && !columns[quantity + 1]) put(quantity + 1, 'unit')
+  assign(before, isCount ? 'count' : 'quantity')
+  assign(quantity, 'quantity')
+  if (isUnitAt(quantity + 1) && !columns[quantity + 1]) assign(quantity + 1, 'unit')
   // `leite⇥1 L⇥6` are six of one litre.
-  const count = free(quantity + 1, (cell, index) => isAmount(cell, index) && alone[index]?.unit === '')
-  if (name >= 0 && name < quantity && count > 0 && alone[quantity]?.unit) {
-    put(quantity, 'name')
-    put(count, 'quantity')
+  const count = findUnassigned(quantity + 1, (cell, index) => isAmount(cell, index) && bareAmounts[index]?.unit === '')
+  if (name >= 0 && name < quantity && count > 0 && bareAmounts[quantity]?.unit) {
+    assign(quantity, 'name')
+    assign(count, 'quantity')
   }
-  put(
-    free(name, cell => /^[^\d€$£]*\p{L}/u.test(cell)),
+  assign(
+    findUnassigned(name, cell => /^[^\d€$£]*\p{L}/u.test(cell)),
     'shop'
   )
   return columns
 }
 
 /** One item of a row, with what no other field has in its note; undefined where it names none. */
-export function readCells(cells: readonly string[], table?: Table): Field<Row> | undefined {
-  const columns = table?.columns ?? guessColumns(cells)
-  const of = (column: Column) => cells.filter((cell, index) => columns[index] === column && cell !== '').join(' ')
-  const [name, quantity, unit, shop] = [of('name'), of('quantity'), of('unit'), of('shop')]
+export function parseTableRow(cells: readonly string[], header?: TableHeader): FieldResult<ParsedRow> | undefined {
+  const columns = header?.columns ?? guessColumns(cells)
+  const getCell = (column: ItemColumn) =>
+    cells.filter((cell, index) => columns[index] === column && cell !== '').join(' ')
+  const [name, quantity, unit, shop] = [getCell('name'), getCell('quantity'), getCell('unit'), getCell('shop')]
   if (name === '') return undefined
-  const amount = readAlone(`${quantity} ${unit}`.trim()) ?? withUnit(readAlone(quantity), unit)
-  const read = readLine(name)
-  if (read.error) return read
+  const amount = parseBareAmount(`${quantity} ${unit}`.trim()) ?? withUnit(parseBareAmount(quantity), unit)
+  const parsed = parseItemLine(name)
+  if (parsed.error) return parsed
   const notes = cells.flatMap((cell, index) => {
     const column = columns[index]
     const isAmount = column === 'quantity' || column === 'unit'
-    const isElsewhere = isAmount ? amount !== undefined : column && column !== 'note' && column !== 'other'
-    if (cell === '' || isElsewhere) return []
-    return column === 'note' || !table ? cell : `${table.names[index] ?? ''}: ${cell}`
+    const isUsed = isAmount ? amount !== undefined : column && column !== 'note' && column !== 'other'
+    if (cell === '' || isUsed) return []
+    return column === 'note' || !header ? cell : `${header.names[index] ?? ''}: ${cell}`
   })
-  return checkTexts({
-    ...read.value,
-    ...(amount && { ...amount, name: unmarked(name).text, text: '' }),
-    shop: joinShops([read.value.shop, shop]),
-    done: read.value.done || isTicked(of('done')),
-    said: {
-      quantity: read.value.said.quantity || amount !== undefined,
-      unit: (amount ?? read.value).unit !== '',
-      shop: read.value.said.shop || shop !== ''
+  return validateNameAndShop({
+    ...parsed.value,
+    ...(amount && { ...amount, name: stripListMarkers(name).text, text: '' }),
+    shop: joinShops([parsed.value.shop, shop]),
+    done: parsed.value.done || isTicked(getCell('done')),
+    explicit: {
+      quantity: parsed.value.explicit.quantity || amount !== undefined,
+      unit: (amount ?? parsed.value).unit !== '',
+      shop: parsed.value.explicit.shop || shop !== ''
     },
     note: notes.join('\n')
   })
 }
 
 function withUnit(amount: Amount | undefined, word: string): Amount | undefined {
-  const unit = readUnit(word).value
+  const unit = parseUnitField(word).value
   return amount && unit !== undefined ? { thousandths: amount.thousandths, unit } : undefined
 }

@@ -1,14 +1,21 @@
-import { type Field, fail } from '../../shared/field-error.ts'
-import { fold, hasControl, isLonger, isVisible, MAX_TEXT, withoutUnseen } from '../../shared/text.ts'
-import { ONE } from '../items/quantity.ts'
+import { type FieldResult, failField } from '../../shared/field-error.ts'
+import {
+  foldText,
+  hasControlCharacters,
+  hasVisibleCharacters,
+  isLongerThan,
+  MAX_TEXT_LENGTH,
+  stripInvisible
+} from '../../shared/text.ts'
+import { QUANTITY_SCALE } from '../items/quantity.ts'
 import { joinShops, splitShops } from '../shops/shop-names.ts'
-import { readAmount } from './amount.ts'
-import { onlyMarks, tickAlone, unmarked, withoutEmphasis, withoutNumber } from './marks.ts'
-import { type Parts, partsOf } from './multi-item.ts'
-import { divide, type KnownShops, shopsOfAll, withSign } from './shops.ts'
-import { prepositions, verbs } from './words.ts'
+import { parseNameAndAmount } from './amount.ts'
+import { ONLY_CHECK_MARKS, ONLY_LIST_MARKERS, stripEmphasis, stripListMarkers, stripNumbering } from './marks.ts'
+import { type LineParts, splitIntoItems } from './multi-item.ts'
+import { extractLeadingShops, type KnownShops, normalizeShopMentions, splitItemAndShops } from './shops.ts'
+import { PREPOSITIONS, SHOPPING_VERBS } from './words.ts'
 
-export interface Entry {
+export interface ParsedLine {
   name: string
   thousandths: number
   unit: string
@@ -17,126 +24,130 @@ export interface Entry {
   note: string
   done: boolean
   /** What of it was written; the rest is assumed, and may be filled in from what is known of the name. */
-  said: { quantity: boolean; unit: boolean; shop: boolean }
+  explicit: { quantity: boolean; unit: boolean; shop: boolean }
   /** From 1. */
   line: number
 }
 
 /** A parsed line. `text` is the line without shop and marks, or empty if the name was quoted. */
-export type Own = Omit<Entry, 'note' | 'line'> & { text: string }
+export type ParsedItem = Omit<ParsedLine, 'note' | 'line'> & { text: string }
 
 /** A character of no alphabet that is not in the text. */
-function unusedIn(text: string): string {
+function findUnusedCharacter(text: string): string {
   let code = 0xe000
   while (text.includes(String.fromCharCode(code))) code += 1
   return String.fromCharCode(code)
 }
 
 /** Phones type “ and ” for quotes. */
-const quotedName = /(^|\s)("(?:[^"]|"")+"|[“„][^"“”„]+[“”])(?=[\s,:;=]|$)/
+const QUOTED_NAME = /(^|\s)("(?:[^"]|"")+"|[“„][^"“”„]+[“”])(?=[\s,:;=]|$)/
 
 /** A tick alone is no shop's name: at the end of a line it would be read as one. */
-const isShop = (text: string): boolean => isVisible(text) && !tickAlone.test(text)
+const isShop = (text: string): boolean => hasVisibleCharacters(text) && !ONLY_CHECK_MARKS.test(text)
 
 /** `comprar café` is coffee. */
-function withoutVerb(text: string): string {
-  const [whole = '', verb = '', next = ''] = /^(\p{L}+) (?=(\S+))/u.exec(text) ?? []
-  return verbs.has(fold(verb)) && !prepositions.has(fold(next)) ? text.slice(whole.length) : text
+function stripLeadingVerb(text: string): string {
+  const [match = '', verb = '', next = ''] = /^(\p{L}+) (?=(\S+))/u.exec(text) ?? []
+  return SHOPPING_VERBS.has(foldText(verb)) && !PREPOSITIONS.has(foldText(next)) ? text.slice(match.length) : text
 }
 
 /** A line split into its item text and its shops. */
-interface Divided {
+interface SplitLine {
   body: string
   shops: string[]
   done: boolean
   /** A name in quotes, and what stands for it in `body`. */
   quoted: string
-  stand: string
+  placeholder: string
 }
 
 /** A line's own words: no marks before them. */
-type Plain = Pick<Divided, 'quoted' | 'stand'> & { text: string }
+type NormalizedLine = Pick<SplitLine, 'quoted' | 'placeholder'> & { text: string }
 
-function plainLine(line: string): Plain {
-  const stand = unusedIn(line)
-  const [, , quoted = ''] = quotedName.exec(line) ?? []
-  const text = withoutEmphasis(quoted ? line.replace(quotedName, `$1${stand}`) : line)
+function normalizeLine(line: string): NormalizedLine {
+  const placeholder = findUnusedCharacter(line)
+  const [, , quoted = ''] = QUOTED_NAME.exec(line) ?? []
+  const text = stripEmphasis(quoted ? line.replace(QUOTED_NAME, `$1${placeholder}`) : line)
     .replace(/\s+/g, ' ')
     .trim()
     // Drops a comma or semicolon at the end.
     .replace(/([^\s,;@]) ?[,;]$/, '$1')
-  return { text, quoted, stand }
+  return { text, quoted, placeholder }
 }
 
 /** Splits a line, or a part of it, into item text and shops. */
-function dividePart({ text, quoted, stand }: Plain, known: KnownShops): Field<Divided> {
-  const back = (part: string) => part.split(stand).join(quoted)
-  const divided = divide(withSign(text, known), stand, known)
-  const places = divided.shops.map(place => splitShops(back(place)))
-  const shops = places.every(place => place.length > 0 && place.every(isShop)) ? places.flat() : []
+function splitPart({ text, quoted, placeholder }: NormalizedLine, knownShops: KnownShops): FieldResult<SplitLine> {
+  const restoreQuoted = (part: string) => part.split(placeholder).join(quoted)
+  const split = splitItemAndShops(normalizeShopMentions(text, knownShops), placeholder, knownShops)
+  const shopGroups = split.shops.map(group => splitShops(restoreQuoted(group)))
+  const shops = shopGroups.every(group => group.length > 0 && group.every(isShop)) ? shopGroups.flat() : []
   // A box may stand beside the item, too, with its shop before or after both: `@Lidl: [x] leite`, `~~leite~~ @Lidl`.
-  const { text: item, done } = shops.length > 0 ? unmarked(divided.item) : { text, done: false }
-  if (item === '' && shops.length > 0) return fail('quick.onlyShop')
-  return { value: { body: withoutVerb(item), shops, done, quoted, stand } }
+  const { text: item, done } = shops.length > 0 ? stripListMarkers(split.item) : { text, done: false }
+  if (item === '' && shops.length > 0) return failField('quick.onlyShop')
+  return { value: { body: stripLeadingVerb(item), shops, done, quoted, placeholder } }
 }
 
 /** One of the things that a line names, or all of it as one. */
-function readItem({ body, shops, done, quoted, stand }: Divided): Field<Own> {
-  const back = (part: string) => part.split(stand).join(quoted)
-  const read = readAmount(body, stand)
-  const { name, thousandths, unit } = read ?? { name: body, thousandths: ONE, unit: '' }
-  return checkTexts({
-    name: withoutUnseen(name === stand ? quoted.slice(1, -1).replace(/""/g, '"') : back(name)).trim(),
+function parseItem({ body, shops, done, quoted, placeholder }: SplitLine): FieldResult<ParsedItem> {
+  const restoreQuoted = (part: string) => part.split(placeholder).join(quoted)
+  const parsed = parseNameAndAmount(body, placeholder)
+  const { name, thousandths, unit } = parsed ?? { name: body, thousandths: QUANTITY_SCALE, unit: '' }
+  return validateNameAndShop({
+    name: stripInvisible(name === placeholder ? quoted.slice(1, -1).replace(/""/g, '"') : restoreQuoted(name)).trim(),
     thousandths,
     unit,
     shop: joinShops(shops),
     done,
-    said: { quantity: read !== undefined, unit: unit !== '', shop: shops.length > 0 },
+    explicit: { quantity: parsed !== undefined, unit: unit !== '', shop: shops.length > 0 },
     text: quoted === '' ? body : ''
   })
 }
 
-export function checkTexts<E extends { name: string; shop: string }>(entry: E): Field<E> {
+export function validateNameAndShop<E extends { name: string; shop: string }>(entry: E): FieldResult<E> {
   for (const text of [entry.name, entry.shop]) {
-    if (hasControl(text)) return fail('field.controlCharacters')
-    if (isLonger(text, MAX_TEXT)) return fail('field.tooLong', { max: MAX_TEXT })
+    if (hasControlCharacters(text)) return failField('field.controlCharacters')
+    if (isLongerThan(text, MAX_TEXT_LENGTH)) return failField('field.tooLong', { max: MAX_TEXT_LENGTH })
   }
-  return isVisible(entry.name) ? { value: entry } : fail('field.required')
+  return hasVisibleCharacters(entry.name) ? { value: entry } : failField('field.required')
 }
 
 /** A line without its marks and the number that counts it, on either side of which a box may stand. */
-export function bare(content: string, isNumbered: boolean): ReturnType<typeof unmarked> {
-  const first = unmarked(content)
+export function stripLinePrefix(content: string, isNumbered: boolean): ReturnType<typeof stripListMarkers> {
+  const first = stripListMarkers(content)
   if (!isNumbered) return first
-  const { text, done, hasTick } = unmarked(withoutNumber(first.text))
+  const { text, done, hasTick } = stripListMarkers(stripNumbering(first.text))
   return { text, done: done || first.done, hasTick: hasTick || first.hasTick }
 }
 
 /** One item, with the box to tick that may stand before it. */
-export function readLine(content: string, isNumbered = false, knownShops: KnownShops = new Map()): Field<Own> {
-  if (onlyMarks.test(content)) return fail('field.required')
-  const { text, done } = bare(content, isNumbered)
-  const divided = dividePart(plainLine(text), knownShops)
-  if (divided.error) return divided
-  const read = readItem(divided.value)
-  return read.error ? read : { value: { ...read.value, done: read.value.done || done } }
+export function parseItemLine(
+  content: string,
+  isNumbered = false,
+  knownShops: KnownShops = new Map()
+): FieldResult<ParsedItem> {
+  if (ONLY_LIST_MARKERS.test(content)) return failField('field.required')
+  const { text, done } = stripLinePrefix(content, isNumbered)
+  const split = splitPart(normalizeLine(text), knownShops)
+  if (split.error) return split
+  const parsed = parseItem(split.value)
+  return parsed.error ? parsed : { value: { ...parsed.value, done: parsed.value.done || done } }
 }
 
-type Several = Omit<Parts, 'parts'> & { items: Own[] }
+type MultiItemLine = Omit<LineParts, 'parts'> & { items: ParsedItem[] }
 
-export const NOT_SEVERAL: Several = { items: [], isCertain: false, mayBeOne: true }
+export const NOT_MULTI_ITEM: MultiItemLine = { items: [], isCertain: false, mayBeOne: true }
 
 /**
  * The items of a line that may name several, `leite, pão e ovos`. A shop is that of the item before it, up to the next comma; one
  * that the line begins with is that of all that name none.
  */
-export function readSeveral(content: string, knownShops: KnownShops): Several {
-  const line = plainLine(content)
-  const { shops: all, rest } = shopsOfAll(withSign(line.text, knownShops), knownShops)
-  const { parts, ...how } = partsOf(rest, knownShops)
+export function parseMultiItemLine(content: string, knownShops: KnownShops): MultiItemLine {
+  const line = normalizeLine(content)
+  const { shops: sharedShops, rest } = extractLeadingShops(normalizeShopMentions(line.text, knownShops), knownShops)
+  const { parts, ...flags } = splitIntoItems(rest, knownShops)
   const items = parts.flatMap(text => {
-    const { value } = dividePart({ ...line, text }, knownShops)
-    return (value && readItem({ ...value, shops: value.shops.length > 0 ? value.shops : all }).value) ?? []
+    const { value } = splitPart({ ...line, text }, knownShops)
+    return (value && parseItem({ ...value, shops: value.shops.length > 0 ? value.shops : sharedShops }).value) ?? []
   })
-  return items.length === parts.length ? { ...how, items } : NOT_SEVERAL
+  return items.length === parts.length ? { ...flags, items } : NOT_MULTI_ITEM
 }

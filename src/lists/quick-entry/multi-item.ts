@@ -1,70 +1,79 @@
-import { fold, withoutUnseen } from '../../shared/text.ts'
-import { beginsWithAmount, readAlone, readAmount } from './amount.ts'
-import { divide, type KnownShops } from './shops.ts'
-import { andWords, isQuality, notCounted, numberWords, prepositions, qualitiesAfter } from './words.ts'
+import { foldText, stripInvisible } from '../../shared/text.ts'
+import { parseBareAmount, parseNameAndAmount, startsWithAmount } from './amount.ts'
+import { type KnownShops, splitItemAndShops } from './shops.ts'
+import {
+  AND_WORDS,
+  DESCRIPTORS_AFTER_NUMBER_WORD,
+  isItemDescription,
+  NON_QUANTITY_WORDS,
+  NUMBER_WORDS,
+  PREPOSITIONS
+} from './words.ts'
 
 /** A decimal comma has digits on both sides; what stands in brackets is one thing. */
-const comma = /[,;](?:\s+|(?=[^\s\d]))(?![^()]*\))/
-const and = new RegExp(` (?:${[...andWords].join('|')}) (?![^()]*\\))`, 'i')
-const andBefore = new RegExp(`^(?:${[...andWords].join('|')}) `, 'i')
-const shopSign = / @(?=[^\s@])/
+const ITEM_SEPARATOR = /[,;](?:\s+|(?=[^\s\d]))(?![^()]*\))/
+const AND_SEPARATOR = new RegExp(` (?:${[...AND_WORDS].join('|')}) (?![^()]*\\))`, 'i')
+const LEADING_AND = new RegExp(`^(?:${[...AND_WORDS].join('|')}) `, 'i')
+const SHOP_MARKER = / @(?=[^\s@])/
 
-const hasShop = (part: string): boolean => shopSign.test(part)
-const withoutShops = (part: string): string => part.split(shopSign, 1)[0] ?? ''
-const countsFirst = (part: string): boolean =>
-  beginsWithAmount(part) || (/^\d/.test(part) && readAmount(part, '') !== undefined)
+const hasShop = (part: string): boolean => SHOP_MARKER.test(part)
+const stripShops = (part: string): string => part.split(SHOP_MARKER, 1)[0] ?? ''
+const hasLeadingCount = (part: string): boolean =>
+  startsWithAmount(part) || (/^\d/.test(part) && parseNameAndAmount(part, '') !== undefined)
 
 /** `sem sal`, `200 g`, `fatiado` and `meio gordo` say more of what stands before them; `meia dúzia de ovos` does not. */
-function isThing(part: string): boolean {
-  const thing = withoutShops(part)
-  if (!/[\p{L}\p{Co}]/u.test(thing) || readAlone(thing) !== undefined) return false
-  if (beginsWithAmount(thing)) return true
-  const words = fold(readAmount(thing, '')?.name ?? thing).split(' ')
+function isItem(part: string): boolean {
+  const itemText = stripShops(part)
+  if (!/[\p{L}\p{Co}]/u.test(itemText) || parseBareAmount(itemText) !== undefined) return false
+  if (startsWithAmount(itemText)) return true
+  const words = foldText(parseNameAndAmount(itemText, '')?.name ?? itemText).split(' ')
   const [first = '', second = ''] = words
   // `half a melon`, but `meio gordo`; `a melon` and `o pão`, but `a gosto` and `o azul`.
-  if ((numberWords[first] ?? 1000) < 1000 || first === 'a' || first === 'o')
+  if ((NUMBER_WORDS[first] ?? 1000) < 1000 || first === 'a' || first === 'o')
     return (
       second !== '' &&
-      !prepositions.has(second) &&
-      !andWords.has(second) &&
-      !qualitiesAfter.has(second) &&
-      !isQuality([second])
+      !PREPOSITIONS.has(second) &&
+      !AND_WORDS.has(second) &&
+      !DESCRIPTORS_AFTER_NUMBER_WORD.has(second) &&
+      !isItemDescription([second])
     )
-  return !prepositions.has(first) && !notCounted.has(first) && !isQuality(words)
+  return !PREPOSITIONS.has(first) && !NON_QUANTITY_WORDS.has(first) && !isItemDescription(words)
 }
 
 /** Whether a part that follows a shop is a shop, too: a known one, or the same again. */
-const isOther = (part: string, shops: readonly string[], known: KnownShops): boolean =>
-  shops.length > 0 && (known.has(fold(part)) || shops.some(shop => fold(shop) === fold(part)))
+const isAnotherShop = (part: string, shops: readonly string[], knownShops: KnownShops): boolean =>
+  shops.length > 0 && (knownShops.has(foldText(part)) || shops.some(shop => foldText(shop) === foldText(part)))
 
 /** Appends a description to a part, in front of its shop. */
-function withMore(part: string, more: string): string {
-  const at = part.search(shopSign)
-  return at < 0 ? `${part}, ${more}` : `${part.slice(0, at)}, ${more}${part.slice(at)}`
+function appendDescription(part: string, description: string): string {
+  const shopIndex = part.search(SHOP_MARKER)
+  return shopIndex < 0
+    ? `${part}, ${description}`
+    : `${part.slice(0, shopIndex)}, ${description}${part.slice(shopIndex)}`
 }
 
 /** `pão e ovos` where that ends a line; elsewhere, and behind a shop that is not known, only before an amount. */
-function dividedByAnd(part: string, isLast: boolean, known: KnownShops): string[] {
-  const ends = part.split(and)
-  const [first = '', second = ''] = ends
-  if (ends.length !== 2 || !isThing(first)) return [part]
-  if (second.startsWith('@')) return ends
-  const shop = first.split(shopSign)[1]
-  const isCertain = countsFirst(second) || hasShop(second) || (shop !== undefined && known.has(fold(shop)))
-  return isThing(second) && (isCertain || (isLast && shop === undefined)) ? ends : [part]
+function splitAtAnd(part: string, isLast: boolean, knownShops: KnownShops): string[] {
+  const halves = part.split(AND_SEPARATOR)
+  const [first = '', second = ''] = halves
+  if (halves.length !== 2 || !isItem(first)) return [part]
+  if (second.startsWith('@')) return halves
+  const shop = first.split(SHOP_MARKER)[1]
+  const isCertain = hasLeadingCount(second) || hasShop(second) || (shop !== undefined && knownShops.has(foldText(shop)))
+  return isItem(second) && (isCertain || (isLast && shop === undefined)) ? halves : [part]
 }
 
 /** `leite`, `2 pães`, `pão de forma` and `leite (o azul)`. */
 const isShort = (part: string): boolean => {
-  const thing = withoutShops(part)
-  const { name } = readAmount(thing, '') ?? { name: thing }
-  const words = fold(name.replace(/ ?\([^()]*\)/g, ''))
+  const itemText = stripShops(part)
+  const { name } = parseNameAndAmount(itemText, '') ?? { name: itemText }
+  const words = foldText(name.replace(/ ?\([^()]*\)/g, ''))
     .split(' ')
-    .filter(word => !prepositions.has(word) && numberWords[word] === undefined)
+    .filter(word => !PREPOSITIONS.has(word) && NUMBER_WORDS[word] === undefined)
   return !/^\d/.test(name) && words.length <= 2
 }
 
-export interface Parts {
+export interface LineParts {
   parts: string[]
   /** Whether the parts are certainly separate items. Otherwise the line is read as one. */
   isCertain: boolean
@@ -76,34 +85,34 @@ export interface Parts {
  * What a text names, divided by commas and by the word before the last, each with its own shops. What is no thing says more of
  * the one before it. None where a text does not begin with a thing.
  */
-export function partsOf(text: string, known: KnownShops): Parts {
-  const places = text
+export function splitIntoItems(text: string, knownShops: KnownShops): LineParts {
+  const segments = text
     .replace(/(\p{L}{3})\.$/u, '$1')
-    .split(comma)
-    .map(place => place.trim().replace(andBefore, ''))
-    .filter(place => withoutUnseen(place) !== '')
-  const divided = places.flatMap((place, index) => dividedByAnd(place, index === places.length - 1, known))
+    .split(ITEM_SEPARATOR)
+    .map(segment => segment.trim().replace(LEADING_AND, ''))
+    .filter(segment => stripInvisible(segment) !== '')
+  const pieces = segments.flatMap((segment, index) => splitAtAnd(segment, index === segments.length - 1, knownShops))
   const parts: string[] = []
-  for (const part of divided) {
-    const before = parts[parts.length - 1]
-    const isShop = part.startsWith('@') && divide(part, '', known).item === ''
-    if (before !== undefined && isShop) parts[parts.length - 1] = `${before} ${part}`
-    else if (before !== undefined && isOther(part, before.split(shopSign).slice(1), known))
-      parts[parts.length - 1] = `${before} @${part}`
-    else if (!isShop && isThing(part)) parts.push(part)
-    else if (before !== undefined) parts[parts.length - 1] = withMore(before, part)
+  for (const part of pieces) {
+    const previous = parts[parts.length - 1]
+    const isShop = part.startsWith('@') && splitItemAndShops(part, '', knownShops).item === ''
+    if (previous !== undefined && isShop) parts[parts.length - 1] = `${previous} ${part}`
+    else if (previous !== undefined && isAnotherShop(part, previous.split(SHOP_MARKER).slice(1), knownShops))
+      parts[parts.length - 1] = `${previous} @${part}`
+    else if (!isShop && isItem(part)) parts.push(part)
+    else if (previous !== undefined) parts[parts.length - 1] = appendDescription(previous, part)
     else return { parts: [], isCertain: false, mayBeOne: true }
   }
   const [first = '', second = ''] = parts
   const isPair = parts.length === 2
   // With a capital it may be a brand or a sort: `leite, Mimosa`.
-  const areShort = places.length > 1 && isShort(first) && isShort(second) && !/^\p{Lu}/u.test(second)
+  const areShort = segments.length > 1 && isShort(first) && isShort(second) && !/^\p{Lu}/u.test(second)
   return {
     parts,
     isCertain:
-      parts.length > 2 || (isPair && (areShort || countsFirst(second))) || (divided.length > 1 && hasShop(first)),
+      parts.length > 2 || (isPair && (areShort || hasLeadingCount(second))) || (pieces.length > 1 && hasShop(first)),
     mayBeOne:
       !parts.slice(0, -1).some(hasShop) ||
-      (isPair && places.length === 2 && divided.length === 2 && !countsFirst(second))
+      (isPair && segments.length === 2 && pieces.length === 2 && !hasLeadingCount(second))
   }
 }

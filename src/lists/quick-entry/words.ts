@@ -1,9 +1,9 @@
 /** What words say beside a number, folded, in the three languages at once, as people mix them. */
 
 /** Units that are words of one's own, and certain when they stand before a name: `20 cl natas`, but `cola 33cl`. */
-export const measures = ['cl', 'dl', 'lb', 'lbs', 'oz']
+export const MEASURE_UNITS = ['cl', 'dl', 'lb', 'lbs', 'oz']
 /** What things come in, and nothing else after a number: not `sacos de lixo`, `barras de cereais`, `molho de tomate`. */
-export const containers = new Set(
+export const CONTAINER_UNITS = new Set(
   (
     'caixa caixas pacote pacotes lata latas garrafa garrafas garrafao garrafoes frasco frascos boiao boioes ' +
     'embalagem embalagens pack packs cuvete cuvetes grade grades maco macos ' +
@@ -12,11 +12,11 @@ export const containers = new Set(
   ).split(' ')
 )
 /** The same where `of` follows: `1 can opener` is a name. */
-export const containersOf = new Set(
+export const CONTAINER_UNITS_BEFORE_OF = new Set(
   'box packet can tin bottle jar carton tub bunch pint pints pound pounds loaf loaves par pares pair pairs'.split(' ')
 )
 /** After a number they belong to the name: `5 estrelas`, `2 em 1 champô`, `30 cm`. */
-export const notCounted = new Set(
+export const NON_QUANTITY_WORDS = new Set(
   (
     'em in en por a o ou or up estrela estrelas star stars estrella estrellas ano anos year years dia dias day days ' +
     'mes meses month months hora horas hour hours h min mm cm km mg mcg ui iu va kw kwh mah gb tb mb ghz mhz ' +
@@ -24,25 +24,25 @@ export const notCounted = new Set(
   ).split(' ')
 )
 /** Before a measure they make it part of the name: `saco de 5 kg`. */
-export const prepositions = new Set(
+export const PREPOSITIONS = new Set(
   'de do da com com para por sem ate of for with to up from con sin hasta x'.split(' ')
 )
-export const ofWords = new Set(['de', 'of'])
+export const OF_WORDS = new Set(['de', 'of'])
 /** Between the things that a line names. */
-export const andWords = new Set(['e', 'y', 'and'])
+export const AND_WORDS = new Set(['e', 'y', 'and'])
 /** After `meio`, `half` and `a` they say how something is: `leite, meio gordo`, `sal, a gosto`. */
-export const qualitiesAfter = new Set(
+export const DESCRIPTORS_AFTER_NUMBER_WORD = new Set(
   (
     'gordo gorda gordos gordas magro magra seco seca secos secas doce amargo curado curada cura cozido cozida cru crua salgado ' +
     'desnatado desnatada graso grasa dulce curacion fat skimmed price cooked baked ' +
     'gosto granel vapor fatias lascas postas rodelas cubos'
   ).split(' ')
 )
-const forms = (stems: string, ends: string): string[] =>
-  stems.split(' ').flatMap(stem => ends.split(' ').map(end => stem + end))
+const inflect = (stems: string, endings: string): string[] =>
+  stems.split(' ').flatMap(stem => endings.split(' ').map(ending => stem + ending))
 /** How something is, behind its name: `queijo, fatiado`. No word that is something to buy itself, such as `salada` and `doce`. */
-const qualities = new Set([
-  ...forms(
+const DESCRIPTORS = new Set([
+  ...inflect(
     'fatiad ralad rallad picad moid molid cortad cozid cocid congelad descascad pelad fumad ahumad curad temperad assad asad torrad ' +
       'laminad lonchead trocead triturad desnatad descremad semidesnatad magr gord fresc madur pequen inteir enter sec branc blanc ' +
       'vermelh roj amarel amarill pret negr tint gross grues fin biologic organic ecologic caseir casser mist maci greg grieg flameng',
@@ -55,21 +55,22 @@ const qualities = new Set([
     'thick thin thinly finely very lean low low-fat half-fat fat-free gluten-free boneless skinless virgin sparkling still'
   ).split(' ')
 ])
-const isHow = (word: string): boolean => qualities.has(word) || /[^e]ed$/.test(word)
+const isDescriptor = (word: string): boolean => DESCRIPTORS.has(word) || /[^e]ed$/.test(word)
 /** Folded words that say how something is and name nothing: `fatiado fino`, `fresco do dia`; not `white bread`. */
-export const isQuality = ([first = '', second]: readonly string[]): boolean =>
-  isHow(first) && (second === undefined || isHow(second) || prepositions.has(second) || andWords.has(second))
+export const isItemDescription = ([first = '', second]: readonly string[]): boolean =>
+  isDescriptor(first) &&
+  (second === undefined || isDescriptor(second) || PREPOSITIONS.has(second) || AND_WORDS.has(second))
 /** Verbs that are dropped in front of a name: `comprar café`. */
-export const verbs = new Set(['comprar', 'trazer', 'traer', 'buy'])
+export const SHOPPING_VERBS = new Set(['comprar', 'trazer', 'traer', 'buy'])
 /** After a number in letters they make a name of both: a pizza, a quarter. */
-export const notCountedInWords = new Set(
+export const NON_QUANTITY_WORDS_AFTER_NUMBER_WORD = new Set(
   (
     'queijo queijos queso quesos cheese cheeses estacoes estaciones seasons ' +
     'quarto quartos cuarto cuartos quarter quarters terco tercos tercio tercios third thirds'
   ).split(' ')
 )
 /** Products whose names end with a number: `omega 3`, `fraldas 4`. */
-export const numberedNames = new Set(
+export const NUMBERED_PRODUCT_WORDS = new Set(
   (
     'omega iphone ipad galaxy pixel windows fifa playstation ps xbox formula aptamil nan dodot pampers huggies ' +
     'fralda fraldas panal panales nappy nappies diaper diapers ' +
@@ -77,14 +78,14 @@ export const numberedNames = new Set(
   ).split(' ')
 )
 /** Things of which a pair is one. */
-export const inPairs = new Set(
+export const ITEMS_SOLD_IN_PAIRS = new Set(
   (
     'meias peugas collants luvas sapatos sapatilhas tenis chinelos botas brincos pauzinhos ' +
     'calcetines medias guantes zapatos zapatillas botas pendientes palillos ' +
     'socks tights gloves shoes trainers slippers boots earrings chopsticks scissors'
   ).split(' ')
 )
-export const numberWords: Readonly<Record<string, number>> = {
+export const NUMBER_WORDS: Readonly<Record<string, number>> = {
   meio: 500,
   meia: 500,
   medio: 500,
@@ -123,7 +124,7 @@ export const numberWords: Readonly<Record<string, number>> = {
   ten: 10_000
 }
 /** How many a word stands for. */
-export const multiples = new Map([
+export const MULTIPLIER_WORDS = new Map([
   ...'duzia duzias docena docenas dozen'.split(' ').map(word => [word, 12] as const),
   ...'par couple'.split(' ').map(word => [word, 2] as const)
 ])

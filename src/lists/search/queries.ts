@@ -1,7 +1,7 @@
 import { and, desc, eq, isNull, lte } from 'drizzle-orm'
 import type { Db } from '../../store/db.ts'
 import { accounts, items, lists, members } from '../../store/tables.ts'
-import { placeOfItems } from '../access.ts'
+import { itemListIdSql } from '../access.ts'
 import { MAX_ID } from '../ids.ts'
 
 const itemColumns = {
@@ -16,16 +16,21 @@ const itemColumns = {
   doneAt: items.doneAt
 }
 
-export type ItemRow = Pick<typeof items.$inferSelect, keyof typeof itemColumns>
-export type ListRow = Pick<typeof lists.$inferSelect, 'id' | 'firstOf' | 'name' | 'putAwayAt'>
-type SharedRow = ItemRow & Pick<ListRow, 'putAwayAt'> & { list: string; owner: string }
+export type SearchItemRow = Pick<typeof items.$inferSelect, keyof typeof itemColumns>
+export type SearchListRow = Pick<typeof lists.$inferSelect, 'id' | 'firstOf' | 'name' | 'putAwayAt'>
+type SharedItemRow = SearchItemRow & Pick<SearchListRow, 'putAwayAt'> & { list: string; owner: string }
 
 const isBefore = (id: number | undefined) => lte(items.id, id === undefined ? MAX_ID : id - 1)
 
 /** What an account has on all its lists. */
-export const searchStore = {
+export const searchQueries = {
   /** The newest first, at most `limit`, of those before item `before`. */
-  items: async (db: Db, accountId: number, before: number | undefined, limit: number): Promise<ItemRow[]> =>
+  findOwnItems: async (
+    db: Db,
+    accountId: number,
+    before: number | undefined,
+    limit: number
+  ): Promise<SearchItemRow[]> =>
     db
       .select(itemColumns)
       .from(items)
@@ -34,19 +39,24 @@ export const searchStore = {
       .limit(limit),
 
   /** On lists that others share with the account, like `items`; `listId` is the number of the list. */
-  shared: async (db: Db, accountId: number, before: number | undefined, limit: number): Promise<SharedRow[]> =>
+  findSharedItems: async (
+    db: Db,
+    accountId: number,
+    before: number | undefined,
+    limit: number
+  ): Promise<SharedItemRow[]> =>
     db
       .select({ ...itemColumns, listId: lists.id, list: lists.name, owner: accounts.name, putAwayAt: lists.putAwayAt })
       .from(members)
       .innerJoin(lists, and(eq(lists.id, members.listId), isNull(lists.removedAt)))
       .innerJoin(accounts, eq(accounts.id, lists.ownerId))
-      .innerJoin(items, and(eq(items.accountId, lists.ownerId), eq(items.listId, placeOfItems)))
+      .innerJoin(items, and(eq(items.accountId, lists.ownerId), eq(items.listId, itemListIdSql)))
       .where(and(eq(members.accountId, accountId), isBefore(before)))
       .orderBy(desc(items.id))
       .limit(limit),
 
   /** The account's own lists, archived ones too. */
-  lists: async (db: Db, accountId: number): Promise<ListRow[]> =>
+  findOwnLists: async (db: Db, accountId: number): Promise<SearchListRow[]> =>
     db
       .select({ id: lists.id, firstOf: lists.firstOf, name: lists.name, putAwayAt: lists.putAwayAt })
       .from(lists)

@@ -1,89 +1,95 @@
 import type { Store } from '../../open-store.ts'
-import { fold } from '../../shared/text.ts'
+import { foldText } from '../../shared/text.ts'
 import type { DbSession } from '../../store/db-session.ts'
-import { quantityIn } from '../items/quantity.ts'
-import type { ItemRow, ListRow } from './queries.ts'
+import { resolveThousandths } from '../items/quantity.ts'
+import type { SearchItemRow, SearchListRow } from './queries.ts'
 
 /** The most results that are shown. */
-const MAX_FOUND = 100
+const MAX_RESULTS = 100
 /** How many of the newest items are searched, and how many are read at a time. */
-const MAX_READ = 50_000
-const PART = 2000
+const MAX_SCANNED_ITEMS = 50_000
+const BATCH_SIZE = 2000
 
-export interface Found extends Omit<ItemRow, 'listId' | 'quantity' | 'thousandths'> {
+export interface SearchHit extends Omit<SearchItemRow, 'listId' | 'quantity' | 'thousandths'> {
   thousandths: number
-  list: Pick<ListRow, 'name' | 'putAwayAt'> & { id: number | 'first'; owner?: string }
+  list: Pick<SearchListRow, 'name' | 'putAwayAt'> & { id: number | 'first'; owner?: string }
 }
 
 interface SearchResult {
-  found: Found[]
+  found: SearchHit[]
   /** There are others, which are not shown. */
   more: boolean
 }
 
-const FIRST = { id: 'first', name: '', putAwayAt: null } as const
+const FIRST_LIST = { id: 'first', name: '', putAwayAt: null } as const
 
-export type Search = ReturnType<typeof searchRules>
+export type SearchService = ReturnType<typeof createSearchService>
 
-export function searchRules({ search }: Store) {
+export function createSearchService({ search }: Store) {
   return {
     /**
      * Items with all the words of a query in their name, shop or note, whatever their accents and capitals, on all lists of
      * an account. Compared here: each database has other rules for what is the same letter, and wildcards of its own.
      */
     async find(db: DbSession, accountId: number, query: string): Promise<SearchResult> {
-      const words = fold(query).split(' ').filter(Boolean)
+      const words = foldText(query).split(' ').filter(Boolean)
       if (words.length === 0) return { found: [], more: false }
-      const rows = await search.lists(db, accountId)
+      const rows = await search.findOwnLists(db, accountId)
       const first = rows.find(({ firstOf }) => firstOf !== null)
-      const lists = new Map<number, Found['list']>([
-        [0, { ...FIRST, name: first?.name ?? '' }],
+      const lists = new Map<number, SearchHit['list']>([
+        [0, { ...FIRST_LIST, name: first?.name ?? '' }],
         ...rows.filter(({ firstOf }) => firstOf === null).map(list => [list.id, list] as const)
       ])
 
-      const found: Found[] = []
-      const asFound = ({ listId: _, quantity, thousandths, ...item }: ItemRow, list: Found['list']): Found => ({
+      const found: SearchHit[] = []
+      const toHit = (
+        { listId: _, quantity, thousandths, ...item }: SearchItemRow,
+        list: SearchHit['list']
+      ): SearchHit => ({
         ...item,
-        thousandths: quantityIn({ quantity, thousandths }),
+        thousandths: resolveThousandths({ quantity, thousandths }),
         list
       })
       /** Searches items a part at a time. Returns whether it left some out. */
-      const searchIn = async <Row extends ItemRow>(
-        read: (before: number | undefined) => Promise<Row[]>,
-        toFound: (row: Row) => Found | undefined
+      const scan = async <Row extends SearchItemRow>(
+        readBatch: (before: number | undefined) => Promise<Row[]>,
+        mapRow: (row: Row) => SearchHit | undefined
       ): Promise<boolean> => {
         let before: number | undefined
-        for (let count = 0; count < MAX_READ; count += PART) {
-          const part = await read(before)
-          for (const row of part) {
-            const item = hasAll(words, row) && toFound(row)
+        for (let count = 0; count < MAX_SCANNED_ITEMS; count += BATCH_SIZE) {
+          const batch = await readBatch(before)
+          for (const row of batch) {
+            const item = matchesAllWords(words, row) && mapRow(row)
             if (!item) continue
-            if (found.length === MAX_FOUND) return true
+            if (found.length === MAX_RESULTS) return true
             found.push(item)
           }
-          if (part.length < PART) return false
-          before = part.at(-1)?.id
+          if (batch.length < BATCH_SIZE) return false
+          before = batch.at(-1)?.id
         }
         return true
       }
-      const hasMoreOwn = await searchIn(
-        before => search.items(db, accountId, before, PART),
+      const hasMoreOwn = await scan(
+        before => search.findOwnItems(db, accountId, before, BATCH_SIZE),
         item => {
           const list = lists.get(item.listId)
-          return list && asFound(item, list)
+          return list && toHit(item, list)
         }
       )
-      if (hasMoreOwn && found.length === MAX_FOUND) return { found, more: true }
-      const hasMoreShared = await searchIn(
-        before => search.shared(db, accountId, before, PART),
-        ({ list: name, owner, putAwayAt, ...item }) => asFound(item, { id: item.listId, name, owner, putAwayAt })
+      if (hasMoreOwn && found.length === MAX_RESULTS) return { found, more: true }
+      const hasMoreShared = await scan(
+        before => search.findSharedItems(db, accountId, before, BATCH_SIZE),
+        ({ list: name, owner, putAwayAt, ...item }) => toHit(item, { id: item.listId, name, owner, putAwayAt })
       )
       return { found, more: hasMoreOwn || hasMoreShared }
     }
   }
 }
 
-function hasAll(words: readonly string[], { type, shop, note }: Pick<ItemRow, 'type' | 'shop' | 'note'>): boolean {
-  const text = [type, shop, note].map(fold).join('\n')
+function matchesAllWords(
+  words: readonly string[],
+  { type, shop, note }: Pick<SearchItemRow, 'type' | 'shop' | 'note'>
+): boolean {
+  const text = [type, shop, note].map(foldText).join('\n')
   return words.every(word => text.includes(word))
 }

@@ -1,34 +1,38 @@
 import type { Store } from '../../open-store.ts'
 import type { Db, DbSession } from '../../store/db-session.ts'
-import { CalledOff } from '../../store/errors.ts'
-import { type ListAccess, ownList } from '../access.ts'
-import { askedBy, type Done, type Refused, resultOf } from '../changes/change-log.ts'
-import { memberChange } from '../changes/diff.ts'
-import { listRows, type OpenList } from '../changes/list-writer.ts'
-import type { SearchLimits } from '../history/queries.ts'
-import { UNDO_MS } from '../history/undo.ts'
-import { checkRoomForLists, checkRoomToJoin, type NoRoomToJoin } from '../limits.ts'
-import { handOnPictures, type NoRoomForPictures, picturesOf } from '../pictures/quota.ts'
+import { Rollback } from '../../store/errors.ts'
+import { createOwnerAccess, type ListAccess } from '../access.ts'
+import { type ChangeApplied, type ChangeRejected, createChangeRequest, toChangeResult } from '../changes/change-log.ts'
+import { buildMemberChangeDetail } from '../changes/diff.ts'
+import { type LockedList, listWriter } from '../changes/list-writer.ts'
+import type { HistorySearchLimits } from '../history/queries.ts'
+import { UNDO_WINDOW_MS } from '../history/undo.ts'
+import { assertCanJoinList, assertCanOwnLists, type JoinLimitExceeded } from '../limits.ts'
+import { collectPictureHashes, copyPicturesToAccount, type PictureQuotaExceeded } from '../pictures/quota.ts'
 
 /** How much history is searched for pictures. A hand-over must fit into one transaction, however long the history is. */
-const SEARCHED: SearchLimits = { maxRows: 20_000, maxSize: 32 * 1024 * 1024 }
+const PICTURE_SEARCH_LIMITS: HistorySearchLimits = { maxRows: 20_000, maxSize: 32 * 1024 * 1024 }
 
 /** `heirFull`: the member has no room for another list. */
-type NotHandedOver = { status: 'notThere' | 'heirFull' } | NoRoomToJoin | NoRoomForPictures
+type HandOverRejection = { status: 'notThere' | 'heirFull' } | JoinLimitExceeded | PictureQuotaExceeded
 
-interface Options {
+interface HandOverOptions {
   key?: string | undefined
   /** The owner's account is being deleted. No limit refuses an inheritance. */
   isLeaving?: boolean
 }
 
-export function handOverRules({ changes, members, history }: Store) {
+export function handOverOperations({ changes, members, history }: Store) {
   /** The pictures on a list, and those that an undo can bring back. */
-  const findPictures = async (tx: Db, list: OpenList, now: number): Promise<Set<string>> => {
-    const hashes = picturesOf(await listRows.all(tx, list))
-    for await (const { at, detail } of history.back(tx, list.id, { after: 0, before: list.version, ...SEARCHED })) {
-      if (at < now - UNDO_MS) break
-      for (const hash of picturesOf(detail.items.map(({ before }) => before))) hashes.add(hash)
+  const findPictures = async (tx: Db, list: LockedList, now: number): Promise<Set<string>> => {
+    const hashes = collectPictureHashes(await listWriter.findAll(tx, list))
+    for await (const { at, detail } of history.iterateBackwards(tx, list.id, {
+      after: 0,
+      before: list.version,
+      ...PICTURE_SEARCH_LIMITS
+    })) {
+      if (at < now - UNDO_WINDOW_MS) break
+      for (const hash of collectPictureHashes(detail.items.map(({ before }) => before))) hashes.add(hash)
     }
     return hashes
   }
@@ -37,28 +41,28 @@ export function handOverRules({ changes, members, history }: Store) {
   const handOver = async (
     db: DbSession,
     list: ListAccess,
-    to: number,
-    { key, isLeaving = false }: Options = {}
-  ): Promise<Done | Refused | NotHandedOver> => {
-    const asked = askedBy(list.actorId, key, 'hand over', list.id, to)
-    const { at } = asked
-    const outcome = await changes.decide<NotHandedOver>(db, asked, list, async (tx, open) => {
-      const before = await members.roleIn(tx, open.id, to)
-      if (before === undefined) throw new CalledOff({ status: 'notThere' })
+    newOwnerId: number,
+    { key, isLeaving = false }: HandOverOptions = {}
+  ): Promise<ChangeApplied | ChangeRejected | HandOverRejection> => {
+    const changeRequest = createChangeRequest(list.actorId, key, 'hand over', list.id, newOwnerId)
+    const { at } = changeRequest
+    const outcome = await changes.applyToList<HandOverRejection>(db, changeRequest, list, async (tx, locked) => {
+      const previousRole = await members.findMemberRole(tx, locked.id, newOwnerId)
+      if (previousRole === undefined) throw new Rollback({ status: 'notThere' })
       if (!isLeaving) {
-        await checkRoomForLists(tx, to, 1, at).catch(error => {
-          throw error instanceof CalledOff ? new CalledOff({ status: 'heirFull' }) : error
+        await assertCanOwnLists(tx, newOwnerId, 1, at).catch(error => {
+          throw error instanceof Rollback ? new Rollback({ status: 'heirFull' }) : error
         })
-        await checkRoomToJoin(tx, open.ownerId)
-        await members.add(tx, { listId: open.id, accountId: open.ownerId, role: 'writer', joinedAt: at })
+        await assertCanJoinList(tx, locked.ownerId)
+        await members.add(tx, { listId: locked.id, accountId: locked.ownerId, role: 'writer', joinedAt: at })
       }
-      const addition = { ownerId: to, actorId: open.ownerId, at, isExempt: isLeaving }
-      await handOnPictures(tx, await findPictures(tx, open, at), open.ownerId, addition)
-      await listRows.giveTo(tx, open, to, at)
-      await members.remove(tx, open.id, to)
-      return { kind: 'member', detail: memberChange(to, before, 'owner'), isExempt: isLeaving }
+      const addition = { ownerId: newOwnerId, actorId: locked.ownerId, at, isExempt: isLeaving }
+      await copyPicturesToAccount(tx, await findPictures(tx, locked, at), locked.ownerId, addition)
+      await listWriter.transferOwnership(tx, locked, newOwnerId, at)
+      await members.remove(tx, locked.id, newOwnerId)
+      return { kind: 'member', detail: buildMemberChangeDetail(newOwnerId, previousRole, 'owner'), isExempt: isLeaving }
     })
-    return resultOf(outcome)
+    return toChangeResult(outcome)
   }
 
   return {
@@ -68,15 +72,15 @@ export function handOverRules({ changes, members, history }: Store) {
      * Hands each shared list of an account to one of its members, before the account is deleted. `next` gives a session for each
      * step. Returns false if it gave none, and lists may be left.
      */
-    async handOverAll(accountId: number, next: () => DbSession | undefined): Promise<boolean> {
+    async handOverAll(accountId: number, nextSession: () => DbSession | undefined): Promise<boolean> {
       // An heir may leave meanwhile, and the list then goes to the next one.
-      for (let db = next(); db; db = next()) {
-        const heirs = await members.heirs(db, accountId)
+      for (let db = nextSession(); db; db = nextSession()) {
+        const heirs = await members.findHeirs(db, accountId)
         if (heirs.size === 0) return true
         for (const [listId, heir] of heirs) {
-          const step = next()
-          if (!step) return false
-          await handOver(step, ownList(accountId, listId), heir, { isLeaving: true })
+          const session = nextSession()
+          if (!session) return false
+          await handOver(session, createOwnerAccess(accountId, listId), heir, { isLeaving: true })
         }
       }
       return false

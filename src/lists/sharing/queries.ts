@@ -1,7 +1,15 @@
 import { and, asc, count, desc, eq, getTableColumns, inArray, isNull, type Placeholder, sql } from 'drizzle-orm'
-import { builtOnce, type Db, padded } from '../../store/db.ts'
-import { accounts, invitations, lists, type MemberRole, members, type Role } from '../../store/tables.ts'
-import { isFirst, isList, isOpenLink, type ListAccess, type ListId, type ListRef, ownList } from '../access.ts'
+import { type Db, defineCachedQuery, padToPowerOfTwo } from '../../store/db.ts'
+import { accounts, invitations, type ListRole, lists, type MemberRole, members } from '../../store/tables.ts'
+import {
+  createOwnerAccess,
+  isFirstList,
+  isValidLink,
+  type ListAccess,
+  type ListId,
+  type ListRef,
+  matchesList
+} from '../access.ts'
 
 export type InvitationRow = typeof invitations.$inferSelect
 
@@ -10,7 +18,7 @@ export interface FoundInvitation extends InvitationRow {
   /** The list's name; empty for a first list that nobody named. */
   list: string
   /** Whether the list was not removed. */
-  isThere: boolean
+  listExists: boolean
   ownerId: number
   /** The name of the list's owner. */
   owner: string
@@ -20,13 +28,13 @@ export interface FoundInvitation extends InvitationRow {
 export interface Member {
   id: number
   name: string
-  role: Role
+  role: ListRole
 }
 
 const isMember = (listId: number | typeof lists.id, accountId: number | Placeholder) =>
   and(eq(members.listId, listId), eq(members.accountId, accountId))
 
-const roles = builtOnce(db =>
+const roleQuery = defineCachedQuery(db =>
   db
     .select({ ownerId: lists.ownerId, owner: accounts.name, role: members.role })
     .from(lists)
@@ -36,20 +44,20 @@ const roles = builtOnce(db =>
 )
 
 /** `list_members` and `invitations`. */
-export const memberStore = {
+export const memberQueries = {
   /** A list's number; undefined where there is no such list, and for a first one that was never written to. */
-  async numberOf(db: Db, list: ListRef): Promise<number | undefined> {
-    const [found] = await db.select({ id: lists.id }).from(lists).where(isList(list))
+  async findListId(db: Db, list: ListRef): Promise<number | undefined> {
+    const [found] = await db.select({ id: lists.id }).from(lists).where(matchesList(list))
     return found?.id
   },
 
   /** Whose a list is, and what somebody may do with it; undefined for a stranger, and where there is none. */
-  async roleOn(
+  async findAccess(
     db: Db,
     listId: number,
     accountId: number
   ): Promise<Pick<ListAccess, 'ownerId' | 'role' | 'owner'> | undefined> {
-    const [found] = await roles(db, { listId, accountId })
+    const [found] = await roleQuery(db, { listId, accountId })
     if (!found) return undefined
     const [ownerId, owner, role] = found as [number, string, MemberRole | null]
     if (ownerId === accountId) return { ownerId, role: 'owner' }
@@ -60,35 +68,38 @@ export const memberStore = {
    * A list as this account may use it. One that is not there, or not for them, is taken for one of their own: the query that
    * reads it, or the transaction that changes it, then finds nothing.
    */
-  async accessTo(db: Db, accountId: number, id: ListId): Promise<ListAccess> {
-    if (isFirst(id)) return ownList(accountId, id)
-    return { ...ownList(accountId, id), ...((await memberStore.roleOn(db, id, accountId)) ?? { isForeign: true }) }
+  async resolveAccess(db: Db, accountId: number, id: ListId): Promise<ListAccess> {
+    if (isFirstList(id)) return createOwnerAccess(accountId, id)
+    return {
+      ...createOwnerAccess(accountId, id),
+      ...((await memberQueries.findAccess(db, id, accountId)) ?? { isForeign: true })
+    }
   },
 
   /** The people on a list: its owner, then the members in the order in which they joined. */
-  async ofList(db: Db, listId: number): Promise<Member[]> {
+  async findByList(db: Db, listId: number): Promise<Member[]> {
     const [owner] = await db
       .select({ id: accounts.id, name: accounts.name })
       .from(lists)
       .innerJoin(accounts, eq(accounts.id, lists.ownerId))
       .where(eq(lists.id, listId))
-    const others = await db
+    const memberRows = await db
       .select({ id: accounts.id, name: accounts.name, role: members.role })
       .from(members)
       .innerJoin(accounts, eq(accounts.id, members.accountId))
       .where(eq(members.listId, listId))
       .orderBy(asc(members.joinedAt), asc(members.accountId))
-    return [...(owner ? [{ ...owner, role: 'owner' as const }] : []), ...others]
+    return [...(owner ? [{ ...owner, role: 'owner' as const }] : []), ...memberRows]
   },
 
   /** The names of those who use each of these lists, its owner not counted. */
-  async names(db: Db, listIds: readonly number[]): Promise<{ listId: number; id: number; name: string }[]> {
+  async findNames(db: Db, listIds: readonly number[]): Promise<{ listId: number; id: number; name: string }[]> {
     if (listIds.length === 0) return []
     return db
       .select({ listId: members.listId, id: accounts.id, name: accounts.name })
       .from(members)
       .innerJoin(accounts, eq(accounts.id, members.accountId))
-      .where(inArray(members.listId, padded(listIds)))
+      .where(inArray(members.listId, padToPowerOfTwo(listIds)))
       .orderBy(asc(members.joinedAt), asc(members.accountId))
   },
 
@@ -98,16 +109,16 @@ export const memberStore = {
   },
 
   async add(tx: Db, row: typeof members.$inferSelect): Promise<void> {
-    await tx.insertNew(members, row)
+    await tx.insertIfAbsent(members, row)
   },
 
-  async roleIn(tx: Db, listId: number, accountId: number): Promise<MemberRole | undefined> {
+  async findMemberRole(tx: Db, listId: number, accountId: number): Promise<MemberRole | undefined> {
     const [found] = await tx.select({ role: members.role }).from(members).where(isMember(listId, accountId))
     return found?.role
   },
 
   /** Maps each shared list of an account to its next owner: the earliest writer, or else the earliest reader. */
-  async heirs(db: Db, ownerId: number): Promise<Map<number, number>> {
+  async findHeirs(db: Db, ownerId: number): Promise<Map<number, number>> {
     const rows = await db
       .select({ listId: members.listId, accountId: members.accountId })
       .from(members)
@@ -126,11 +137,11 @@ export const memberStore = {
   },
 
   /** Links that can still be used, the newest first. */
-  openInvitations: async (db: Db, listId: number, now: number): Promise<InvitationRow[]> =>
+  findValidInvitations: async (db: Db, listId: number, now: number): Promise<InvitationRow[]> =>
     db
       .select()
       .from(invitations)
-      .where(and(eq(invitations.listId, listId), isOpenLink(now)))
+      .where(and(eq(invitations.listId, listId), isValidLink(now)))
       .orderBy(desc(invitations.createdAt)),
 
   /** @throws an error with verdict `duplicate` when its id is taken */
@@ -144,7 +155,7 @@ export const memberStore = {
       .select({
         ...getTableColumns(invitations),
         list: lists.name,
-        isThere: isNull(lists.removedAt).mapWith(Boolean),
+        listExists: isNull(lists.removedAt).mapWith(Boolean),
         ownerId: lists.ownerId,
         owner: accounts.name
       })
@@ -156,12 +167,12 @@ export const memberStore = {
   },
 
   /** Marks a link as used. False if it was used up, revoked or expired meanwhile. */
-  use: async (tx: Db, id: string, now: number): Promise<boolean> =>
+  markInvitationUsed: async (tx: Db, id: string, now: number): Promise<boolean> =>
     (
       await tx
         .update(invitations)
         .set({ usedAt: now })
-        .where(and(eq(invitations.id, id), isOpenLink(now)))
+        .where(and(eq(invitations.id, id), isValidLink(now)))
     ).affectedRows > 0,
 
   /** Revokes all open links of a list. @param role revokes only the links that give this role */
@@ -169,7 +180,7 @@ export const memberStore = {
     await tx
       .update(invitations)
       .set({ revokedAt: now })
-      .where(and(eq(invitations.listId, listId), isOpenLink(now), role && eq(invitations.role, role)))
+      .where(and(eq(invitations.listId, listId), isValidLink(now), role && eq(invitations.role, role)))
   },
 
   /** Revokes a link. Returns whether it belonged to this list and was still open. */
@@ -178,6 +189,6 @@ export const memberStore = {
       await db
         .update(invitations)
         .set({ revokedAt: now })
-        .where(and(eq(invitations.id, id), eq(invitations.listId, listId), isOpenLink(now)))
+        .where(and(eq(invitations.id, id), eq(invitations.listId, listId), isValidLink(now)))
     ).affectedRows > 0
 }

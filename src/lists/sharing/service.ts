@@ -1,34 +1,34 @@
 import type { Store } from '../../open-store.ts'
 import type { DbSession } from '../../store/db-session.ts'
-import { CalledOff } from '../../store/errors.ts'
+import { Rollback } from '../../store/errors.ts'
 import type { MemberRole } from '../../store/tables.ts'
-import { isFirst, type ListAccess } from '../access.ts'
-import { askedBy, type Done, type Refused, resultOf } from '../changes/change-log.ts'
-import { memberChange } from '../changes/diff.ts'
-import { handOverRules } from './hand-over.ts'
-import { invitationRules } from './invitations.ts'
+import { isFirstList, type ListAccess } from '../access.ts'
+import { type ChangeApplied, type ChangeRejected, createChangeRequest, toChangeResult } from '../changes/change-log.ts'
+import { buildMemberChangeDetail } from '../changes/diff.ts'
+import { handOverOperations } from './hand-over.ts'
+import { invitationOperations } from './invitations.ts'
 import type { Member } from './queries.ts'
 
 export type { Member } from './queries.ts'
 
-export type Sharing = ReturnType<typeof sharingRules>
+export type SharingService = ReturnType<typeof createSharingService>
 
 /** Who uses a list. Joining, leaving and each change of role is a numbered change of the list, and so part of its history. */
-export function sharingRules(store: Store, secrets: readonly string[]) {
+export function createSharingService(store: Store, secrets: readonly string[]) {
   const { changes, members, accounts } = store
 
   return {
-    ...invitationRules(store, secrets),
-    ...handOverRules(store),
+    ...invitationOperations(store, secrets),
+    ...handOverOperations(store),
 
-    accessTo: (db: DbSession, accountId: number, listId: number): Promise<ListAccess> =>
-      members.accessTo(db, accountId, listId),
+    resolveAccess: (db: DbSession, accountId: number, listId: number): Promise<ListAccess> =>
+      members.resolveAccess(db, accountId, listId),
 
     /** Who uses a list, its owner first; undefined where there is no such list. */
-    async people(db: DbSession, list: ListAccess): Promise<Member[] | undefined> {
-      const id = await members.numberOf(db, list)
-      if (id !== undefined) return members.ofList(db, id)
-      if (!isFirst(list.id)) return undefined
+    async findMembers(db: DbSession, list: ListAccess): Promise<Member[] | undefined> {
+      const id = await members.findListId(db, list)
+      if (id !== undefined) return members.findByList(db, id)
+      if (!isFirstList(list.id)) return undefined
       // A first list that was never written to.
       const owner = await accounts.findIdentity(db, list.ownerId)
       return [{ id: list.ownerId, name: owner?.name ?? '', role: 'owner' }]
@@ -44,21 +44,27 @@ export function sharingRules(store: Store, secrets: readonly string[]) {
       memberId: number,
       role: MemberRole | null,
       key?: string
-    ): Promise<Done | Refused | { status: 'notThere' | 'lastOwner' }> {
-      const asked = askedBy(actorId, key, 'role', id, memberId, role ?? '')
+    ): Promise<ChangeApplied | ChangeRejected | { status: 'notThere' | 'lastOwner' }> {
+      const changeRequest = createChangeRequest(actorId, key, 'role', id, memberId, role ?? '')
       // Opened without an actor, because readers may leave although they may not write.
-      const where = { ownerId, id }
-      const outcome = await changes.decide<{ status: 'notThere' | 'lastOwner' }>(db, asked, where, async (tx, open) => {
-        if (memberId === open.ownerId) throw new CalledOff({ status: 'lastOwner' })
-        const before = await members.roleIn(tx, open.id, memberId)
-        if (before === undefined) throw new CalledOff({ status: 'notThere' })
-        if (role === null) await members.remove(tx, open.id, memberId)
-        else await members.setRole(tx, open.id, memberId, role)
-        if (role === null && actorId !== memberId) await members.revokeAll(tx, open.id, asked.at)
-        if (role === 'reader' && before === 'writer') await members.revokeAll(tx, open.id, asked.at, 'writer')
-        return { kind: 'member', detail: memberChange(memberId, before, role) }
-      })
-      return resultOf(outcome)
+      const listRef = { ownerId, id }
+      const outcome = await changes.applyToList<{ status: 'notThere' | 'lastOwner' }>(
+        db,
+        changeRequest,
+        listRef,
+        async (tx, locked) => {
+          if (memberId === locked.ownerId) throw new Rollback({ status: 'lastOwner' })
+          const previousRole = await members.findMemberRole(tx, locked.id, memberId)
+          if (previousRole === undefined) throw new Rollback({ status: 'notThere' })
+          if (role === null) await members.remove(tx, locked.id, memberId)
+          else await members.setRole(tx, locked.id, memberId, role)
+          if (role === null && actorId !== memberId) await members.revokeAll(tx, locked.id, changeRequest.at)
+          if (role === 'reader' && previousRole === 'writer')
+            await members.revokeAll(tx, locked.id, changeRequest.at, 'writer')
+          return { kind: 'member', detail: buildMemberChangeDetail(memberId, previousRole, role) }
+        }
+      )
+      return toChangeResult(outcome)
     }
   }
 }

@@ -1,18 +1,18 @@
-import { fold } from '../../shared/text.ts'
-import { betterSpelled, splitShops } from './shop-names.ts'
+import { foldText } from '../../shared/text.ts'
+import { pickShopSpelling, splitShops } from './shop-names.ts'
 
 /** In which order an account goes to shops, and through them. */
-export interface Ordering {
+export interface ShopOrdering {
   /** Names of shops; empty: what may be bought anywhere. */
   shops: readonly string[]
   /** Names of items, by the shop's folded name. */
   names: ReadonlyMap<string, readonly string[]>
 }
 
-export const unordered: Ordering = { shops: [], names: new Map() }
+export const EMPTY_ORDERING: ShopOrdering = { shops: [], names: new Map() }
 
 /** The row with the empty name has the order of the shops themselves. */
-export const ALL_SHOPS = ''
+export const SHOP_LIST_KEY = ''
 
 /** A request that set an order. It is remembered, so that the same request does nothing when it comes again. */
 export interface OrderRequest {
@@ -30,17 +30,20 @@ interface ShopOrder {
 }
 
 /** Writes an order as JSON: the shop's folded name, and names in order. */
-export const writeOrder = (shop: string, names: readonly string[], requests: readonly OrderRequest[] = []): string =>
-  JSON.stringify({ shop, names, ...(requests.length > 0 && { requests }) })
+export const serializeShopOrder = (
+  shop: string,
+  names: readonly string[],
+  requests: readonly OrderRequest[] = []
+): string => JSON.stringify({ shop, names, ...(requests.length > 0 && { requests }) })
 
 /** Reads an order; undefined for a text that is none. */
-export function readOrder(json: string): ShopOrder | undefined {
+export function parseShopOrder(json: string): ShopOrder | undefined {
   try {
     const { shop, names, requests } = (JSON.parse(json) ?? {}) as Partial<Record<keyof ShopOrder, unknown>>
     if (typeof shop !== 'string' || !Array.isArray(names)) return undefined
     return {
       // An older release may have folded the name in another way.
-      shop: fold(shop),
+      shop: foldText(shop),
       names: names.filter((name): name is string => typeof name === 'string'),
       requests: Array.isArray(requests) ? requests : []
     }
@@ -49,31 +52,39 @@ export function readOrder(json: string): ShopOrder | undefined {
   }
 }
 
-export function orderingFrom(orders: readonly string[]): Ordering {
+export function buildShopOrdering(orders: readonly string[]): ShopOrdering {
   const names = new Map<string, readonly string[]>()
   for (const json of orders) {
-    const order = readOrder(json)
+    const order = parseShopOrder(json)
     if (order) names.set(order.shop, order.names)
   }
-  const shops = names.get(ALL_SHOPS) ?? []
-  names.delete(ALL_SHOPS)
+  const shops = names.get(SHOP_LIST_KEY) ?? []
+  names.delete(SHOP_LIST_KEY)
   return { shops, names }
 }
 
-export interface Group<I> {
+export interface ShopGroup<I> {
   /** As it was first written, with a capital if any item has one; empty: anywhere. */
   shop: string
   items: I[]
 }
 
-const placesIn = (names: readonly string[]): ReadonlyMap<string, number> =>
-  new Map(names.map((name, place) => [fold(name), place]))
+const indexPositions = (names: readonly string[]): ReadonlyMap<string, number> =>
+  new Map(names.map((name, position) => [foldText(name), position]))
 
 /** Sorts what has a place, and leaves the others behind it as they came. */
-function inOrder<T>(all: readonly T[], places: ReadonlyMap<string, number>, nameOf: (one: T) => string): T[] {
-  if (places.size === 0) return all.slice()
-  const placed = all.map((one, index) => ({ one, index, place: places.get(fold(nameOf(one))) ?? places.size }))
-  return placed.sort((a, b) => a.place - b.place || a.index - b.index).map(({ one }) => one)
+function sortByPosition<T>(
+  values: readonly T[],
+  positions: ReadonlyMap<string, number>,
+  getName: (value: T) => string
+): T[] {
+  if (positions.size === 0) return values.slice()
+  const ranked = values.map((value, index) => ({
+    value,
+    index,
+    position: positions.get(foldText(getName(value))) ?? positions.size
+  }))
+  return ranked.sort((a, b) => a.position - b.position || a.index - b.index).map(({ value }) => value)
 }
 
 /**
@@ -82,34 +93,34 @@ function inOrder<T>(all: readonly T[], places: ReadonlyMap<string, number>, name
  */
 export function groupByShop<I extends { type: string; shop: string }>(
   items: readonly I[],
-  { shops, names }: Ordering
-): Group<I>[] {
-  const groups = new Map<string, Group<I>>()
-  const groupsOf = (field: string): Group<I>[] => {
-    const places = splitShops(field)
-    return (places.length > 0 ? places : ['']).map(shop => {
-      const key = fold(shop)
+  { shops, names }: ShopOrdering
+): ShopGroup<I>[] {
+  const groups = new Map<string, ShopGroup<I>>()
+  const getGroups = (field: string): ShopGroup<I>[] => {
+    const shopNames = splitShops(field)
+    return (shopNames.length > 0 ? shopNames : ['']).map(shop => {
+      const key = foldText(shop)
       const group = groups.get(key) ?? { shop, items: [] }
-      group.shop = betterSpelled(group.shop, shop)
+      group.shop = pickShopSpelling(group.shop, shop)
       groups.set(key, group)
       return group
     })
   }
   // Most items share a few shops, so the text of a shop's field is divided and folded once.
-  const byField = new Map<string, Group<I>[]>()
+  const byField = new Map<string, ShopGroup<I>[]>()
   for (const item of items) {
-    const found = byField.get(item.shop) ?? groupsOf(item.shop)
+    const found = byField.get(item.shop) ?? getGroups(item.shop)
     byField.set(item.shop, found)
     for (const group of found) group.items.push(item)
   }
-  const placed = shops.some(shop => shop === '') ? shops : ['', ...shops]
-  const keys = inOrder(Array.from(groups.keys()).sort(), placesIn(placed), key => key)
+  const shopOrder = shops.some(shop => shop === '') ? shops : ['', ...shops]
+  const keys = sortByPosition(Array.from(groups.keys()).sort(), indexPositions(shopOrder), key => key)
   return keys.map(key => {
-    const { shop, items: here } = groups.get(key) as Group<I>
-    return { shop, items: inOrder(here, placesIn(names.get(key) ?? []), ({ type }) => type) }
+    const { shop, items: groupItems } = groups.get(key) as ShopGroup<I>
+    return { shop, items: sortByPosition(groupItems, indexPositions(names.get(key) ?? []), ({ type }) => type) }
   })
 }
 
 /** The group of one shop, however its name is written. */
-export const onlyShop = <I>(groups: readonly Group<I>[], shop: string): Group<I> | undefined =>
-  groups.find(group => fold(group.shop) === fold(shop))
+export const findShopGroup = <I>(groups: readonly ShopGroup<I>[], shop: string): ShopGroup<I> | undefined =>
+  groups.find(group => foldText(group.shop) === foldText(shop))

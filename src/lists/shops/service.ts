@@ -1,19 +1,25 @@
 import type { Store } from '../../open-store.ts'
-import { fold } from '../../shared/text.ts'
+import { foldText } from '../../shared/text.ts'
 import type { DbSession } from '../../store/db-session.ts'
-import { askedBy, isStale, type Seen, versionsOf } from '../changes/change-log.ts'
-import { ALL_SHOPS, groupByShop, type Ordering, orderingFrom, writeOrder } from './groups.ts'
-import { hasRoomFor, shopLearning } from './learning.ts'
-import { namesIn, once, orderWriter, requestsIn, withoutName } from './order-rows.ts'
+import { createChangeRequest, isStale, type Precondition, preconditionDigestParts } from '../changes/change-log.ts'
+import { buildShopOrdering, groupByShop, SHOP_LIST_KEY, type ShopOrdering, serializeShopOrder } from './groups.ts'
+import { canAddShopOrder, createShopOrderLearner } from './learning.ts'
+import {
+  createShopOrderUpdater,
+  dedupeNames,
+  parseOrderNames,
+  parseOrderRequests,
+  removeNameFromOrder
+} from './order-rows.ts'
 import type { ShopOrderRow } from './queries.ts'
-import type { Target } from './schema.ts'
+import type { ReorderTarget } from './schema.ts'
 import { splitShops } from './shop-names.ts'
-import { MAX_ORDERED } from './shop-order.ts'
+import { MAX_ORDERED_NAMES } from './shop-order.ts'
 
 /** Requests that an order remembers. */
 const MAX_REQUESTS = 5
 
-interface ShopsShown {
+interface ShopsView {
   /** In order; empty: anywhere. */
   shops: string[]
   learns: boolean
@@ -21,7 +27,7 @@ interface ShopsShown {
   version: number
 }
 
-interface ShopShown {
+interface ShopView {
   shop: string
   /** In order. */
   names: string[]
@@ -30,7 +36,7 @@ interface ShopShown {
 }
 
 /** `stale`: it is not at the version asked for. `tooManyShops`: the account has MAX_SHOPS. */
-type OrderSet =
+type SetOrderResult =
   | { status: 'done' | 'already'; version: number }
   | { status: 'reused' }
   | { status: 'stale' }
@@ -38,98 +44,105 @@ type OrderSet =
 
 export { MAX_SHOPS } from './learning.ts'
 
-export type Shops = ReturnType<typeof shopRules>
+export type ShopService = ReturnType<typeof createShopService>
 
 /** @param report is told why something could not be learned; nobody waits for that */
-export function shopRules(store: Store, report: (error: unknown) => void = () => {}) {
+export function createShopService(store: Store, onError: (error: unknown) => void = () => {}) {
   const { shopOrders, changes } = store
-  const rewrite = orderWriter(store)
+  const updateOrder = createShopOrderUpdater(store)
 
-  const orderingOf = (rows: readonly Pick<ShopOrderRow, 'ordered'>[]): Ordering =>
-    orderingFrom(rows.map(({ ordered }) => ordered))
+  const toOrdering = (rows: readonly Pick<ShopOrderRow, 'ordered'>[]): ShopOrdering =>
+    buildShopOrdering(rows.map(({ ordered }) => ordered))
 
   /** All that the account knows of its shops, and what is on its lists. */
-  const everything = async (db: DbSession, accountId: number) => {
-    const rows = await shopOrders.all(db, accountId)
-    const onLists = await shopOrders.onLists(db, accountId)
-    const ordering = orderingOf(rows)
-    const withOrder = rows.filter(({ shop }) => shop !== ALL_SHOPS).map(({ name }) => name)
+  const loadShopData = async (db: DbSession, accountId: number) => {
+    const rows = await shopOrders.findAll(db, accountId)
+    const onLists = await shopOrders.findItemShops(db, accountId)
+    const ordering = toOrdering(rows)
+    const withOrder = rows.filter(({ shop }) => shop !== SHOP_LIST_KEY).map(({ name }) => name)
     // A shop keeps its place in the order while no item is to buy there.
-    const known = [...withOrder, ...ordering.shops].map(shop => ({ type: '', shop }))
-    const groups = groupByShop([...onLists, ...known], ordering)
+    const orderedShops = [...withOrder, ...ordering.shops].map(shop => ({ type: '', shop }))
+    const groups = groupByShop([...onLists, ...orderedShops], ordering)
     return { rows, ordering, groups }
   }
 
-  const versionOf = (rows: readonly Pick<ShopOrderRow, 'shop' | 'version'>[], place: string): number =>
-    rows.find(({ shop }) => shop === place)?.version ?? 0
+  const getOrderVersion = (rows: readonly Pick<ShopOrderRow, 'shop' | 'version'>[], shopKey: string): number =>
+    rows.find(({ shop }) => shop === shopKey)?.version ?? 0
 
-  const shownNames = (
-    { groups, ordering, rows }: Awaited<ReturnType<typeof everything>>,
+  const toShopView = (
+    { groups, ordering, rows }: Awaited<ReturnType<typeof loadShopData>>,
     shop: string
-  ): ShopShown | undefined => {
-    const key = fold(shop)
-    const group = groups.find(it => fold(it.shop) === key)
+  ): ShopView | undefined => {
+    const key = foldText(shop)
+    const group = groups.find(candidate => foldText(candidate.shop) === key)
     if (key === '' || !group) return undefined
-    const known = ordering.names.get(key) ?? []
-    const isKnown = new Set(known.map(fold))
-    const others = once(group.items.map(({ type }) => type)).filter(type => type !== '' && !isKnown.has(fold(type)))
+    const orderedNames = ordering.names.get(key) ?? []
+    const orderedKeys = new Set(orderedNames.map(foldText))
+    const unorderedNames = dedupeNames(group.items.map(({ type }) => type)).filter(
+      type => type !== '' && !orderedKeys.has(foldText(type))
+    )
     // Sorted by name, so that a row does not jump when others come and go.
-    const names = [...once(known), ...others.sort((a, b) => (fold(a) < fold(b) ? -1 : 1))]
-    return { shop: group.shop, names, version: versionOf(rows, key) }
+    const names = [...dedupeNames(orderedNames), ...unorderedNames.sort((a, b) => (foldText(a) < foldText(b) ? -1 : 1))]
+    return { shop: group.shop, names, version: getOrderVersion(rows, key) }
   }
 
   /** Moves one name among those shown. Names that had no place in the order get one only if they stand before it. */
-  const moved = (shown: readonly string[], known: readonly string[], name: string, target: Target): string[] => {
-    const key = fold(name)
-    const spelled = shown.find(other => fold(other) === key) ?? name
-    const rest = shown.filter(other => fold(other) !== key)
-    const at = target === 'end' ? -1 : rest.findIndex(other => fold(other) === fold(target.before))
-    rest.splice(at < 0 ? rest.length : at, 0, spelled)
-    const placed = new Set([...known.map(fold), key])
-    return rest.slice(0, rest.findLastIndex(other => placed.has(fold(other))) + 1).slice(0, MAX_ORDERED)
+  const moveInOrder = (
+    shown: readonly string[],
+    ordered: readonly string[],
+    name: string,
+    target: ReorderTarget
+  ): string[] => {
+    const key = foldText(name)
+    const spelled = shown.find(other => foldText(other) === key) ?? name
+    const rest = shown.filter(other => foldText(other) !== key)
+    const index = target === 'end' ? -1 : rest.findIndex(other => foldText(other) === foldText(target.before))
+    rest.splice(index < 0 ? rest.length : index, 0, spelled)
+    const placed = new Set([...ordered.map(foldText), key])
+    return rest.slice(0, rest.findLastIndex(other => placed.has(foldText(other))) + 1).slice(0, MAX_ORDERED_NAMES)
   }
 
   return {
-    ...shopLearning(store, report),
+    ...createShopOrderLearner(store, onError),
 
     /** The account's shops, those with an order and those on its lists. */
-    async all(db: DbSession, accountId: number): Promise<ShopsShown> {
-      const { rows, groups } = await everything(db, accountId)
-      const learns = rows.every(row => row.shop !== ALL_SHOPS || row.learns !== 0)
-      return { shops: groups.map(({ shop }) => shop), learns, version: versionOf(rows, ALL_SHOPS) }
+    async getOverview(db: DbSession, accountId: number): Promise<ShopsView> {
+      const { rows, groups } = await loadShopData(db, accountId)
+      const learns = rows.every(row => row.shop !== SHOP_LIST_KEY || row.learns !== 0)
+      return { shops: groups.map(({ shop }) => shop), learns, version: getOrderVersion(rows, SHOP_LIST_KEY) }
     },
 
     /** The names of all shops that the account goes to, or has a place for. */
-    async known(db: DbSession, accountId: number): Promise<string[]> {
-      const ordered = await shopOrders.all(db, accountId)
-      const fields = await shopOrders.fields(db, accountId)
-      return [...ordered.map(({ name }) => name), ...orderingOf(ordered).shops, ...fields.flatMap(splitShops)]
+    async findKnownNames(db: DbSession, accountId: number): Promise<string[]> {
+      const ordered = await shopOrders.findAll(db, accountId)
+      const fields = await shopOrders.findShopFields(db, accountId)
+      return [...ordered.map(({ name }) => name), ...toOrdering(ordered).shops, ...fields.flatMap(splitShops)]
     },
 
     /** What is ticked in one shop, in order; undefined for one that the account does not know. */
-    one: async (db: DbSession, accountId: number, shop: string): Promise<ShopShown | undefined> =>
-      shownNames(await everything(db, accountId), shop),
+    findShop: async (db: DbSession, accountId: number, shop: string): Promise<ShopView | undefined> =>
+      toShopView(await loadShopData(db, accountId), shop),
 
     /**
      * Puts a shop before another one, and returns the order as it is shown then. What others moved meanwhile stays moved. Sent
      * twice, the request does nothing more.
      */
-    async moveShop(db: DbSession, accountId: number, shop: string, target: Target): Promise<string[]> {
-      const { groups } = await everything(db, accountId)
+    async moveShop(db: DbSession, accountId: number, shop: string, target: ReorderTarget): Promise<string[]> {
+      const { groups } = await loadShopData(db, accountId)
       let order: string[] = []
-      await rewrite(db, accountId, ALL_SHOPS, row => {
-        const ordering = { shops: namesIn(row.ordered), names: new Map<string, string[]>() }
+      await updateOrder(db, accountId, SHOP_LIST_KEY, row => {
+        const ordering = { shops: parseOrderNames(row.ordered), names: new Map<string, string[]>() }
         const shown = groupByShop(
           groups.map(group => ({ type: '', shop: group.shop })),
           ordering
         )
-        order = moved(
-          shown.map(it => it.shop),
+        order = moveInOrder(
+          shown.map(candidate => candidate.shop),
           ordering.shops,
           shop,
           target
         )
-        return { ...row, ordered: writeOrder(row.shop, order) }
+        return { ...row, ordered: serializeShopOrder(row.shop, order) }
       })
       return order
     },
@@ -140,26 +153,26 @@ export function shopRules(store: Store, report: (error: unknown) => void = () =>
       accountId: number,
       shop: string,
       name: string,
-      target: Target
+      target: ReorderTarget
     ): Promise<string[] | 'notThere' | 'tooManyShops'> {
-      const known = await everything(db, accountId)
-      const found = shownNames(known, shop)
+      const shopData = await loadShopData(db, accountId)
+      const found = toShopView(shopData, shop)
       if (!found) return 'notThere'
-      const key = fold(shop)
+      const key = foldText(shop)
       if (
-        !hasRoomFor(
+        !canAddShopOrder(
           key,
-          known.rows.map(row => row.shop)
+          shopData.rows.map(row => row.shop)
         )
       )
         return 'tooManyShops'
       let order: string[] = []
-      await rewrite(db, accountId, key, row => {
-        const names = new Map([[key, namesIn(row.ordered)]])
-        const shown = shownNames({ ...known, ordering: { shops: [], names } }, shop)?.names ?? []
-        order = moved(shown, names.get(key) ?? [], name, target)
+      await updateOrder(db, accountId, key, row => {
+        const names = new Map([[key, parseOrderNames(row.ordered)]])
+        const shown = toShopView({ ...shopData, ordering: { shops: [], names } }, shop)?.names ?? []
+        order = moveInOrder(shown, names.get(key) ?? [], name, target)
         // The person saw the order that was learned so far, and changed that: learning begins anew.
-        return { ...row, name: found.shop, ordered: writeOrder(row.shop, order), byHand: 1, trips: '[]' }
+        return { ...row, name: found.shop, ordered: serializeShopOrder(row.shop, order), byHand: 1, trips: '[]' }
       })
       return order
     },
@@ -173,41 +186,52 @@ export function shopRules(store: Store, report: (error: unknown) => void = () =>
       accountId: number,
       { shop, names }: { shop: string; names: readonly string[] },
       key?: string,
-      seen: Seen = {}
-    ): Promise<OrderSet> {
-      const place = fold(shop)
-      const asked = askedBy(accountId, key, 'shop order', place, versionsOf(seen).join(), ...names)
+      precondition: Precondition = {}
+    ): Promise<SetOrderResult> {
+      const shopKey = foldText(shop)
+      const changeRequest = createChangeRequest(
+        accountId,
+        key,
+        'shop order',
+        shopKey,
+        preconditionDigestParts(precondition).join(),
+        ...names
+      )
       // A key that was used for a change of a list cannot set an order.
-      if (await changes.earlier(db, asked, () => '')) return { status: 'reused' }
-      const rows = await shopOrders.all(db, accountId)
-      const isOther = ({ shop, ordered }: (typeof rows)[number]) =>
-        shop !== place && requestsIn(ordered).some(({ key }) => key === asked.key)
-      if (rows.some(isOther)) return { status: 'reused' }
+      if (await changes.findEarlierOutcome(db, changeRequest, () => '')) return { status: 'reused' }
+      const rows = await shopOrders.findAll(db, accountId)
+      const isKeyUsedElsewhere = ({ shop, ordered }: (typeof rows)[number]) =>
+        shop !== shopKey && parseOrderRequests(ordered).some(({ key }) => key === changeRequest.key)
+      if (rows.some(isKeyUsedElsewhere)) return { status: 'reused' }
       if (
-        !hasRoomFor(
-          place,
+        !canAddShopOrder(
+          shopKey,
           rows.map(row => row.shop)
         )
       )
         return { status: 'tooManyShops' }
-      let outcome: OrderSet = { status: 'stale' }
-      await rewrite(db, accountId, place, (row, maybeDone) => {
-        const requests = requestsIn(row.ordered)
-        const before = requests.find(request => request.key === asked.key)
-        if (before) {
-          const { digest, version } = before
-          outcome = digest === asked.digest ? { status: maybeDone ? 'done' : 'already', version } : { status: 'reused' }
+      let outcome: SetOrderResult = { status: 'stale' }
+      await updateOrder(db, accountId, shopKey, (row, maybeDone) => {
+        const requests = parseOrderRequests(row.ordered)
+        const earlier = requests.find(request => request.key === changeRequest.key)
+        if (earlier) {
+          const { digest, version } = earlier
+          outcome =
+            digest === changeRequest.digest ? { status: maybeDone ? 'done' : 'already', version } : { status: 'reused' }
           return undefined
         }
-        if (isStale(seen, row.version)) {
+        if (isStale(precondition, row.version)) {
           outcome = { status: 'stale' }
           return undefined
         }
         const version = row.version + 1
         outcome = { status: 'done', version }
-        const latest = [{ key: asked.key, digest: asked.digest, version }, ...requests].slice(0, MAX_REQUESTS)
-        const ordered = writeOrder(place, names, latest)
-        if (place === ALL_SHOPS) return { ...row, ordered }
+        const latest = [{ key: changeRequest.key, digest: changeRequest.digest, version }, ...requests].slice(
+          0,
+          MAX_REQUESTS
+        )
+        const ordered = serializeShopOrder(shopKey, names, latest)
+        if (shopKey === SHOP_LIST_KEY) return { ...row, ordered }
         // The person saw the order that was learned so far, and changed that: learning begins anew.
         return {
           ...row,
@@ -217,41 +241,48 @@ export function shopRules(store: Store, report: (error: unknown) => void = () =>
           trips: '[]'
         }
       })
-      if ((outcome as OrderSet).status === 'already') await db.settle()
+      if ((outcome as SetOrderResult).status === 'already') await db.awaitDurability()
       return outcome
     },
 
     /** Whether orders are learned from now on. */
     setLearning: (db: DbSession, accountId: number, learns: boolean): Promise<void> =>
-      rewrite(db, accountId, ALL_SHOPS, row => ({ ...row, learns: Number(learns) })),
+      updateOrder(db, accountId, SHOP_LIST_KEY, row => ({ ...row, learns: Number(learns) })),
 
     /** Forgets a name in a shop's order, or without a name the order; whether there was one. */
-    async forget(db: DbSession, accountId: number, shop: string, name?: string): Promise<boolean> {
-      const key = fold(shop)
-      if (key === ALL_SHOPS) return false
+    async removeOrder(db: DbSession, accountId: number, shop: string, name?: string): Promise<boolean> {
+      const key = foldText(shop)
+      if (key === SHOP_LIST_KEY) return false
       if (name === undefined) {
-        await rewrite(db, accountId, ALL_SHOPS, row => {
-          const names = namesIn(row.ordered)
-          const kept = names.filter(other => fold(other) !== key)
-          return kept.length < names.length ? { ...row, ordered: writeOrder(row.shop, kept) } : undefined
+        await updateOrder(db, accountId, SHOP_LIST_KEY, row => {
+          const names = parseOrderNames(row.ordered)
+          const remaining = names.filter(other => foldText(other) !== key)
+          return remaining.length < names.length
+            ? { ...row, ordered: serializeShopOrder(row.shop, remaining) }
+            : undefined
         })
-        return db.repeatable(async maybeDone => (await shopOrders.remove(db, accountId, key)) || maybeDone)
+        return db.withRetry(async maybeDone => (await shopOrders.remove(db, accountId, key)) || maybeDone)
       }
-      const gone = fold(name)
-      let wasThere = false
-      await rewrite(db, accountId, key, row => {
-        const without = withoutName(row, other => fold(other) === gone)
-        wasThere ||= without !== undefined
-        return without
+      const foldedName = foldText(name)
+      let wasFound = false
+      await updateOrder(db, accountId, key, row => {
+        const updated = removeNameFromOrder(row, other => foldText(other) === foldedName)
+        wasFound ||= updated !== undefined
+        return updated
       })
-      return wasThere
+      return wasFound
     },
 
     /** Forgets a name in the orders of all shops, and in what was learned of them. */
-    async forgetName(db: DbSession, accountId: number, isForgotten: (name: string) => boolean): Promise<void> {
+    async removeNameFromAllOrders(
+      db: DbSession,
+      accountId: number,
+      shouldRemove: (name: string) => boolean
+    ): Promise<void> {
       // A row at a time, as the trips of all shops together can be large.
-      for (const { shop } of await shopOrders.all(db, accountId)) {
-        if (shop !== ALL_SHOPS) await rewrite(db, accountId, shop, found => withoutName(found, isForgotten))
+      for (const { shop } of await shopOrders.findAll(db, accountId)) {
+        if (shop !== SHOP_LIST_KEY)
+          await updateOrder(db, accountId, shop, found => removeNameFromOrder(found, shouldRemove))
       }
     }
   }

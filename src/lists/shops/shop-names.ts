@@ -1,21 +1,21 @@
-import { fold, withoutUnseen } from '../../shared/text.ts'
+import { foldText, stripInvisible } from '../../shared/text.ts'
 
 /** The shops where an item may be bought, each once, as its field `Lidl, Pingo Doce` names them. */
 export function splitShops(field: string): string[] {
   const shops = new Map<string, string>()
   for (const part of field.split(',')) {
-    const shop = withoutUnseen(part).trim()
-    const folded = fold(shop)
+    const shop = stripInvisible(part).trim()
+    const folded = foldText(shop)
     if (folded && !shops.has(folded)) shops.set(folded, shop)
   }
   return Array.from(shops.values())
 }
 
 /** A key that is equal for all spellings and orders of the same shops. */
-export const shopsKey = (field: string): string => splitShops(field).map(fold).sort().join()
+export const shopsKey = (field: string): string => splitShops(field).map(foldText).sort().join()
 
 /** Picks one of two spellings of a shop: the first, unless only the other has a capital. */
-export const betterSpelled = (one: string, other: string): string =>
-  one === one.toLowerCase() && other !== other.toLowerCase() ? other : one
+export const pickShopSpelling = (first: string, second: string): string =>
+  first === first.toLowerCase() && second !== second.toLowerCase() ? second : first
 
 export const joinShops = (shops: readonly string[]): string => splitShops(shops.join(',')).join(', ')

@@ -7,7 +7,7 @@ interface Tick {
   at: number
 }
 
-export interface Trip {
+export interface ShoppingTrip {
   shop: string
   /** The time of its last tick. */
   at: number
@@ -15,55 +15,55 @@ export interface Trip {
   stops: readonly (readonly string[])[]
 }
 
-const HOUR = 3_600_000
+const HOUR_MS = 3_600_000
 /** After so long without a tick it is another trip. */
-const PAUSE = 3 * HOUR
+const TRIP_GAP_MS = 3 * HOUR_MS
 /** An item with several shops is assigned to the shop of a tick that is at most this far away. */
-const NEAR = HOUR / 2
+const NEARBY_TICK_MS = HOUR_MS / 2
 /** What a trip says counts half after this time. */
-const HALF_LIFE = 60 * 24 * HOUR
+const TRIP_HALF_LIFE_MS = 60 * 24 * HOUR_MS
 /** How much evidence against a pair it takes to turn it: about two trips when a person set the order, a fraction when it was learned. */
-export const HOLD = { byHand: 1.5, learned: 0.25 } as const
+export const REORDER_THRESHOLDS = { byHand: 1.5, learned: 0.25 } as const
 /** Names that a shop's order holds. */
-export const MAX_ORDERED = 300
+export const MAX_ORDERED_NAMES = 300
 /** The tolerance for comparing scores. */
-const ALIKE = 1e-9
+const EPSILON = 1e-9
 const MAX_SWEEPS = 8
 
 /** Ticks, in any order, as trips. What may be bought in several shops was bought where the ticks next to it were. */
-export function tripsOf(ticks: readonly Tick[]): Trip[] {
+export function groupTicksIntoTrips(ticks: readonly Tick[]): ShoppingTrip[] {
   const sorted = [...ticks].sort((a, b) => a.at - b.at)
-  const trips = new Map<string, { shop: string; at: number; stops: string[][] }>()
-  const done: Trip[] = []
+  const currentTrips = new Map<string, { shop: string; at: number; stops: string[][] }>()
+  const allTrips: ShoppingTrip[] = []
   for (const [index, { name, at }] of sorted.entries()) {
-    const shop = whereBought(sorted, index)
+    const shop = inferShop(sorted, index)
     if (shop === undefined) continue
-    const open = trips.get(shop)
-    if (open && at - open.at <= PAUSE) {
-      const last = open.stops.at(-1)
-      if (at === open.at) last?.push(name)
-      else open.stops.push([name])
-      open.at = at
+    const current = currentTrips.get(shop)
+    if (current && at - current.at <= TRIP_GAP_MS) {
+      const last = current.stops.at(-1)
+      if (at === current.at) last?.push(name)
+      else current.stops.push([name])
+      current.at = at
     } else {
       const trip = { shop, at, stops: [[name]] }
-      trips.set(shop, trip)
-      done.push(trip)
+      currentTrips.set(shop, trip)
+      allTrips.push(trip)
     }
   }
-  return done.filter(({ stops }) => stops.length > 1)
+  return allTrips.filter(({ stops }) => stops.length > 1)
 }
 
-function whereBought(ticks: readonly Tick[], index: number): string | undefined {
+function inferShop(ticks: readonly Tick[], index: number): string | undefined {
   const { shops = [], at = 0 } = ticks[index] ?? {}
   if (shops.length < 2) return shops[0]
   let nearest: string | undefined
-  let distance = NEAR
+  let distance = NEARBY_TICK_MS
   for (const other of ticks) {
     const [shop = ''] = other.shops
-    const away = Math.abs(other.at - at)
-    if (other.shops.length === 1 && shops.includes(shop) && away < distance) {
+    const gap = Math.abs(other.at - at)
+    if (other.shops.length === 1 && shops.includes(shop) && gap < distance) {
       nearest = shop
-      distance = away
+      distance = gap
     }
   }
   return nearest
@@ -74,47 +74,47 @@ interface Evidence {
   /** The known names, then new ones, those of the newest trips first. */
   names: readonly string[]
   /** The numbers of names that were on trips, the newest trips first. */
-  lately: readonly number[]
+  recent: readonly number[]
   /** By how much a comes before b, in a row for each a; below zero: after. */
   net: Float64Array
   /** Whether they ever were on one trip. */
   isKnown: Uint8Array
 }
 
-function weigh(known: readonly string[], trips: readonly Trip[], now: number): Evidence {
-  const numbers = new Map<string, number>()
-  const numberOf = (name: string): number => {
-    const number = numbers.get(name) ?? numbers.size
-    numbers.set(name, number)
-    return number
+function weighEvidence(known: readonly string[], trips: readonly ShoppingTrip[], now: number): Evidence {
+  const indexes = new Map<string, number>()
+  const getIndex = (name: string): number => {
+    const index = indexes.get(name) ?? indexes.size
+    indexes.set(name, index)
+    return index
   }
-  known.forEach(numberOf)
+  known.forEach(getIndex)
   const newestFirst = [...trips].sort((a, b) => b.at - a.at)
-  const walks = newestFirst.map(({ at, stops }) => ({
-    weight: 2 ** (-Math.max(0, now - at) / HALF_LIFE),
-    stops: stops.map(stop => stop.map(numberOf))
+  const weightedTrips = newestFirst.map(({ at, stops }) => ({
+    weight: 2 ** (-Math.max(0, now - at) / TRIP_HALF_LIFE_MS),
+    stops: stops.map(stop => stop.map(getIndex))
   }))
-  const size = numbers.size
+  const size = indexes.size
   const net = new Float64Array(size * size)
   const isKnown = new Uint8Array(size * size)
-  const lately = new Set<number>()
-  for (const { weight, stops } of walks) {
+  const recent = new Set<number>()
+  for (const { weight, stops } of weightedTrips) {
     const seen = new Set<number>()
     for (const stop of stops) {
       const fresh = stop.filter(name => !seen.has(name))
       for (const name of fresh) {
         for (const earlier of seen) {
-          const [there, back] = [earlier * size + name, name * size + earlier]
-          net[there] = (net[there] ?? 0) + weight
-          net[back] = (net[back] ?? 0) - weight
-          isKnown[there] = isKnown[back] = 1
+          const [forward, backward] = [earlier * size + name, name * size + earlier]
+          net[forward] = (net[forward] ?? 0) + weight
+          net[backward] = (net[backward] ?? 0) - weight
+          isKnown[forward] = isKnown[backward] = 1
         }
       }
       for (const name of fresh) seen.add(name)
     }
-    for (const name of seen) lately.add(name)
+    for (const name of seen) recent.add(name)
   }
-  return { names: [...numbers.keys()], lately: [...lately], net, isKnown }
+  return { names: [...indexes.keys()], recent: [...recent], net, isKnown }
 }
 
 /**
@@ -122,42 +122,47 @@ function weigh(known: readonly string[], trips: readonly Trip[], now: number): E
  * so by more than `hold`; what no trip had keeps its place. A new name comes where the trips had it: after what it
  * followed, else before what followed it.
  */
-export function nextOrder(known: readonly string[], trips: readonly Trip[], now: number, hold: number): string[] {
-  const before = [...new Set(known)]
-  const { names, lately, net, isKnown } = weigh(before, trips, now)
+export function learnItemOrder(
+  known: readonly string[],
+  trips: readonly ShoppingTrip[],
+  now: number,
+  threshold: number
+): string[] {
+  const knownNames = [...new Set(known)]
+  const { names, recent, net, isKnown } = weighEvidence(knownNames, trips, now)
   const size = names.length
   const score: Score = (a, b) => {
-    const at = a * size + b
-    if (!isKnown[at]) return 0
-    const kept = a >= before.length || b >= before.length ? 0 : a < b ? hold : -hold
-    return (net[at] ?? 0) + kept
+    const pairIndex = a * size + b
+    if (!isKnown[pairIndex]) return 0
+    const bias = a >= knownNames.length || b >= knownNames.length ? 0 : a < b ? threshold : -threshold
+    return (net[pairIndex] ?? 0) + bias
   }
 
-  const order = before.map((_, number) => number)
-  for (const name of lately) {
-    if (name >= before.length) order.splice(bestPlace(order, name, score).forNew, 0, name)
+  const order = knownNames.map((_, index) => index)
+  for (const name of recent) {
+    if (name >= knownNames.length) order.splice(findBestPosition(order, name, score).forNew, 0, name)
   }
   // Each move makes the order agree better, so this ends; long before, as a rule.
   let moved = true
   for (let sweep = 0; moved && sweep < MAX_SWEEPS; sweep += 1) {
     moved = false
-    for (const name of lately) {
+    for (const name of recent) {
       const from = order.indexOf(name)
       order.splice(from, 1)
-      const { nearest, gain } = bestPlace(order, name, score, from)
-      const isBetter = gain > ALIKE
+      const { nearest, gain } = findBestPosition(order, name, score, from)
+      const isBetter = gain > EPSILON
       order.splice(isBetter ? nearest : from, 0, name)
       moved ||= isBetter
     }
   }
-  return shorten(order, new Set(lately)).map(number => names[number] ?? '')
+  return truncateOrder(order, new Set(recent)).map(index => names[index] ?? '')
 }
 
 /** By how much a should come before b. */
 type Score = (a: number, b: number) => number
 
 /** Finds the best places for a name: `nearest` to its old index `from`, with the `gain` in score, and `forNew` for a new name. */
-function bestPlace(others: readonly number[], name: number, score: Score, from = 0) {
+function findBestPosition(others: readonly number[], name: number, score: Score, from = 0) {
   // At place i the name stands before those from i on; one step to the right turns one pair.
   const values = [0]
   let value = 0
@@ -171,7 +176,7 @@ function bestPlace(others: readonly number[], name: number, score: Score, from =
     values.push(value)
     if (value > best) best = value
   }
-  const isBest = (index: number) => best - (values[index] ?? 0) <= ALIKE
+  const isBest = (index: number) => best - (values[index] ?? 0) <= EPSILON
   let [first, last, nearest] = [-1, -1, -1]
   for (let index = 0; index < values.length; index += 1) {
     if (!isBest(index)) continue
@@ -184,9 +189,9 @@ function bestPlace(others: readonly number[], name: number, score: Score, from =
 }
 
 /** Down to MAX_ORDERED: what was not bought lately goes first, from the end. */
-function shorten(order: readonly number[], lately: ReadonlySet<number>): number[] {
-  let excess = order.length - MAX_ORDERED
+function truncateOrder(order: readonly number[], recent: ReadonlySet<number>): number[] {
+  let excess = order.length - MAX_ORDERED_NAMES
   if (excess <= 0) return [...order]
-  const kept = [...order].reverse().filter(name => lately.has(name) || excess-- <= 0)
-  return kept.reverse().slice(0, MAX_ORDERED)
+  const remaining = [...order].reverse().filter(name => recent.has(name) || excess-- <= 0)
+  return remaining.reverse().slice(0, MAX_ORDERED_NAMES)
 }

@@ -1,25 +1,25 @@
-import { emailKey, fitsKey } from '../../shared/normalize-email.ts'
-import type { Dialect, RunStatement } from '../dialect.ts'
+import { isValidLoginKeyLength, toLoginKey } from '../../shared/normalize-email.ts'
+import type { Dialect, RawQueryRunner } from '../dialect.ts'
 
-const PAGE = 5000
-const BATCH = 200
+const READ_PAGE_SIZE = 5000
+const UPDATE_BATCH_SIZE = 200
 /** Imported rows may have ids below 1. */
 const BELOW_ANY_ID = -2_147_483_648
 
-export interface Adoption {
+export interface AdoptionReport {
   /** Accounts that can log in now and could not before, as their rows came from elsewhere (the guide's INSERTs). */
   adopted: number
   /** Accounts whose key was made by other rules, or from another e-mail than the row has now. */
-  renewed: number
+  rekeyed: number
   /** Ids, the lowest first, of accounts that cannot log in: an older one has their e-mail, or they have none. */
-  keyless: number[]
+  idsWithoutKey: number[]
 }
 
-interface Wish {
+interface KeyUpdate {
   id: number
   /** The key it has. */
-  key: string | null
-  wanted: string
+  currentKey: string | null
+  newKey: string
 }
 
 /**
@@ -27,73 +27,76 @@ interface Wish {
  * collations have rules of their own. Of several with one key the one that has it keeps it, or else the oldest gets it, as
  * in the guide's application, where the first row with that e-mail is who logs in.
  */
-export async function adoptAccounts({ engine, verdict }: Dialect, run: RunStatement): Promise<Adoption> {
-  const place = (n: number) => (engine === 'postgres' ? `$${n}` : '?')
-  const places = (count: number) => Array.from({ length: count }, (_, i) => place(i + 1)).join(', ')
-  const set = (batch: Wish[]) =>
+export async function assignEmailKeys(
+  { engine, classifyError }: Dialect,
+  run: RawQueryRunner
+): Promise<AdoptionReport> {
+  const placeholder = (n: number) => (engine === 'postgres' ? `$${n}` : '?')
+  const placeholders = (count: number) => Array.from({ length: count }, (_, i) => placeholder(i + 1)).join(', ')
+  const writeKeys = (batch: KeyUpdate[]) =>
     run(
       `update clientes set email_key = case id_cliente ${batch
-        .map((_, i) => `when ${place(2 * i + 1)} then ${place(2 * i + 2)}`)
+        .map((_, i) => `when ${placeholder(2 * i + 1)} then ${placeholder(2 * i + 2)}`)
         .join(' ')} else email_key end where id_cliente in (${batch.map(({ id }) => id).join(', ')})`,
-      batch.flatMap(({ id, wanted }) => [id, wanted])
+      batch.flatMap(({ id, newKey }) => [id, newKey])
     )
 
-  const { wishes, keyless } = await findWishes(run)
-  const adoption: Adoption = { adopted: 0, renewed: 0, keyless }
+  const { updates, idsWithoutKey } = await findKeyUpdates(run)
+  const report: AdoptionReport = { adopted: 0, rekeyed: 0, idsWithoutKey }
   // Keeps sign-ups out meanwhile: on PostgreSQL a duplicate key would abort the whole migration.
-  if (engine === 'postgres' && wishes.length > 0) await run('lock table clientes in share row exclusive mode')
-  const given = new Set<string>()
-  for (let start = 0; start < wishes.length; start += BATCH) {
-    const batch = wishes.slice(start, start + BATCH)
+  if (engine === 'postgres' && updates.length > 0) await run('lock table clientes in share row exclusive mode')
+  const usedKeys = new Set<string>()
+  for (let start = 0; start < updates.length; start += UPDATE_BATCH_SIZE) {
+    const batch = updates.slice(start, start + UPDATE_BATCH_SIZE)
     const taken = await run(
-      `select email_key from clientes where email_key in (${places(batch.length)})`,
-      batch.map(({ wanted }) => wanted)
+      `select email_key from clientes where email_key in (${placeholders(batch.length)})`,
+      batch.map(({ newKey }) => newKey)
     )
-    for (const [key] of taken) given.add(String(key))
-    const granted = batch.filter(({ wanted }) => !given.has(wanted) && given.add(wanted))
-    const failed = new Set<Wish>()
+    for (const [key] of taken) usedKeys.add(String(key))
+    const granted = batch.filter(({ newKey }) => !usedKeys.has(newKey) && usedKeys.add(newKey))
+    const failed = new Set<KeyUpdate>()
     if (granted.length > 0) {
       try {
-        await set(granted)
+        await writeKeys(granted)
       } catch (error) {
-        if (verdict(error) !== 'duplicate' || engine === 'postgres') throw error
-        for (const wish of granted) {
-          await set([wish]).catch(cause => {
-            if (verdict(cause) !== 'duplicate') throw cause
-            failed.add(wish)
+        if (classifyError(error) !== 'duplicate' || engine === 'postgres') throw error
+        for (const update of granted) {
+          await writeKeys([update]).catch(cause => {
+            if (classifyError(cause) !== 'duplicate') throw cause
+            failed.add(update)
           })
         }
       }
     }
-    for (const wish of batch) {
-      const hasIt = granted.includes(wish) && !failed.has(wish)
-      if (hasIt && wish.key === null) adoption.adopted++
-      else if (hasIt) adoption.renewed++
-      else if (wish.key === null) keyless.push(wish.id)
+    for (const update of batch) {
+      const isAssigned = granted.includes(update) && !failed.has(update)
+      if (isAssigned && update.currentKey === null) report.adopted++
+      else if (isAssigned) report.rekeyed++
+      else if (update.currentKey === null) idsWithoutKey.push(update.id)
     }
   }
-  keyless.sort((a, b) => a - b)
-  return adoption
+  idsWithoutKey.sort((a, b) => a - b)
+  return report
 }
 
 /** Every account whose key is not what its e-mail makes, the oldest first; and those without an e-mail to make one of. */
-async function findWishes(run: RunStatement): Promise<{ wishes: Wish[]; keyless: number[] }> {
-  const wishes: Wish[] = []
-  const keyless: number[] = []
-  let after = BELOW_ANY_ID
+async function findKeyUpdates(run: RawQueryRunner): Promise<{ updates: KeyUpdate[]; idsWithoutKey: number[] }> {
+  const updates: KeyUpdate[] = []
+  const idsWithoutKey: number[] = []
+  let lastId = BELOW_ANY_ID
   while (true) {
     const rows = await run(
-      `select id_cliente, email, email_key from clientes where id_cliente > ${after} order by id_cliente limit ${PAGE}`
+      `select id_cliente, email, email_key from clientes where id_cliente > ${lastId} order by id_cliente limit ${READ_PAGE_SIZE}`
     )
     for (const [rawId, email, rawKey] of rows) {
       const id = Number(rawId)
-      const key = rawKey === null ? null : String(rawKey)
-      const wanted = emailKey(String(email ?? ''))
-      if (wanted === key) continue
-      if (fitsKey(wanted)) wishes.push({ id, key, wanted })
-      else if (key === null) keyless.push(id)
+      const currentKey = rawKey === null ? null : String(rawKey)
+      const newKey = toLoginKey(String(email ?? ''))
+      if (newKey === currentKey) continue
+      if (isValidLoginKeyLength(newKey)) updates.push({ id, currentKey, newKey })
+      else if (currentKey === null) idsWithoutKey.push(id)
     }
-    if (rows.length < PAGE) return { wishes, keyless }
-    after = Number(rows.at(-1)?.[0])
+    if (rows.length < READ_PAGE_SIZE) return { updates, idsWithoutKey }
+    lastId = Number(rows.at(-1)?.[0])
   }
 }

@@ -1,80 +1,80 @@
 import { getTableName } from 'drizzle-orm'
-import type { RunStatement } from '../dialect.ts'
-import { ownTables } from '../tables.ts'
+import type { RawQueryRunner } from '../dialect.ts'
+import { APP_TABLES } from '../tables.ts'
 import {
-  columnOf,
-  commonObstacles,
-  type FoundColumn,
-  type FoundTable,
-  guideTables,
-  idObstacles,
-  isInteger,
-  MAX_ID,
-  type Repair,
-  type Survey
+  type ColumnInfo,
+  findColumn,
+  findCommonBlockers,
+  findIdBlockers,
+  isIntegerColumn,
+  LEGACY_TABLES,
+  MAX_ROW_ID,
+  type SchemaInspection,
+  type SchemaRepair,
+  type TableInfo
 } from './inspection.ts'
-import { nullRepairs, uniqueRepairs } from './repairs.ts'
+import { planNullRepairs, planUniqueIndexDrops } from './repairs.ts'
 
-interface Found extends FoundTable {
+interface PostgresTableInfo extends TableInfo {
   oid: number
   owner: string
-  isMine: boolean
-  uncertain: string[]
+  isOwnedByUser: boolean
+  nondeterministicColumns: string[]
 }
 
 const quote = (name: string) => `"${name.replaceAll('"', '""')}"`
 
 /** What is there, what `migrate` mends of it, and what it cannot. Reads only. */
-export async function surveyPostgres(run: RunStatement): Promise<Survey> {
-  const { obstacles: nowhere, rights } = await surveyPlace(run)
-  if (nowhere.length > 0) return { obstacles: nowhere, rights, repairs: [] }
-  const found = await readTables(run)
-  const obstacles = commonObstacles(found, quote)
-  const repairs: Repair[] = []
-  const names = [...guideTables.map(({ name }) => name as string), ...ownTables.map(getTableName)]
-  for (const { name, isMine, owner } of found) {
-    if (isMine || !names.includes(name)) continue
-    rights.push(
+export async function inspectPostgresSchema(run: RawQueryRunner): Promise<SchemaInspection> {
+  const { blockers: databaseBlockers, missingPrivileges } = await inspectDatabase(run)
+  if (databaseBlockers.length > 0) return { blockers: databaseBlockers, missingPrivileges, repairs: [] }
+  const tables = await readTables(run)
+  const blockers = findCommonBlockers(tables, quote)
+  const repairs: SchemaRepair[] = []
+  const names = [...LEGACY_TABLES.map(({ name }) => name as string), ...APP_TABLES.map(getTableName)]
+  for (const { name, isOwnedByUser, owner } of tables) {
+    if (isOwnedByUser || !names.includes(name)) continue
+    missingPrivileges.push(
       `${name} belongs to ${owner}, and only its owner may alter it: alter table ${quote(name)} owner to current_user, as ${owner} or a superuser, with the name of carrinho's account for current_user`
     )
   }
-  for (const guide of guideTables) {
-    const table = found.find(({ name }) => name === guide.name)
-    if (!table || obstacles.some(line => line.includes(guide.name))) continue
-    const alter = `alter table ${guide.name}`
-    repairs.push(...uniqueRepairs(table, guide))
-    for (const name of table.uncertain) {
+  for (const legacy of LEGACY_TABLES) {
+    const table = tables.find(({ name }) => name === legacy.name)
+    if (!table || blockers.some(line => line.includes(legacy.name))) continue
+    const alter = `alter table ${legacy.name}`
+    repairs.push(...planUniqueIndexDrops(table, legacy))
+    for (const name of table.nondeterministicColumns) {
       if (name !== 'email_key') continue
       repairs.push({
         statement: `${alter} alter column ${name} type varchar(255) collate "C"`,
-        note: `${guide.name}.${name} was compared by a collation for which different texts are the same`
+        note: `${legacy.name}.${name} was compared by a collation for which different texts are the same`
       })
     }
-    await mendId(run, table, guide.id, repairs, obstacles, rights)
-    for (const name of guide.texts) {
-      const column = columnOf(table, name) as FoundColumn
-      repairs.push(...(await nullRepairs(run, guide.name, name, "''")))
+    await inspectIdColumn(run, table, legacy.idColumn, repairs, blockers, missingPrivileges)
+    for (const name of legacy.textColumns) {
+      const column = findColumn(table, name) as ColumnInfo
+      repairs.push(...(await planNullRepairs(run, legacy.name, name, "''")))
       const length = /^character varying\((\d+)\)/.exec(column.type)
       if (column.type === 'bytea') {
-        obstacles.push(
-          `${guide.name}.${name} holds bytes (bytea), expects text: ${alter} alter column ${name} type varchar(255) using convert_from(${name}, 'UTF8')`
+        blockers.push(
+          `${legacy.name}.${name} holds bytes (bytea), expects text: ${alter} alter column ${name} type varchar(255) using convert_from(${name}, 'UTF8')`
         )
       } else if (length ? Number(length[1]) < 255 : !/^(text|character varying|citext)$/.test(column.type)) {
         repairs.push({
           statement: `${alter} alter column ${name} type varchar(255)`,
-          note: `${guide.name}.${name} had the type ${column.type}`
+          note: `${legacy.name}.${name} had the type ${column.type}`
         })
       }
     }
-    for (const name of guide.integers) {
-      const column = columnOf(table, name) as FoundColumn
-      if (name === 'quantidade') repairs.push(...(await nullRepairs(run, 'compras', name, '1')))
-      if (isInteger(column) && column.type !== 'smallint') continue
-      const whole = `${name}::text ~ '^\\s*[+-]?[0-9]{1,9}([.]0*)?\\s*$'`
-      const [odd] = await run(`select count(*) from compras where not (${whole})`)
-      if (Number(odd?.[0]) > 0) {
-        obstacles.push(
-          `compras.${name} has the type ${column.type} and ${odd?.[0]} row(s) that are no whole number: select * from compras where not (${whole})`
+    for (const name of legacy.integerColumns) {
+      const column = findColumn(table, name) as ColumnInfo
+      if (name === 'quantidade') repairs.push(...(await planNullRepairs(run, 'compras', name, '1')))
+      if (isIntegerColumn(column) && column.type !== 'smallint') continue
+      const isIntegerSql = `${name}::text ~ '^\\s*[+-]?[0-9]{1,9}([.]0*)?\\s*$'`
+      const [invalidCount] = await run(`select count(*) from compras where not (${isIntegerSql})`)
+      if (Number(invalidCount?.[0]) > 0) {
+        blockers.push(
+          `compras.${name} has the type ${column.type} and ${invalidCount?.[0]} row(s) that are no whole number: select * from compras where not (${isIntegerSql})`
         )
         continue
       }
@@ -85,63 +85,63 @@ export async function surveyPostgres(run: RunStatement): Promise<Survey> {
       })
     }
   }
-  return { obstacles, rights, repairs }
+  return { blockers, missingPrivileges, repairs }
 }
 
 /** Whether this database can hold all text, and where in it carrinho's tables are or will be. */
-async function surveyPlace(run: RunStatement): Promise<{ obstacles: string[]; rights: string[] }> {
-  const [place] = await run(
+async function inspectDatabase(run: RawQueryRunner): Promise<{ blockers: string[]; missingPrivileges: string[] }> {
+  const [settings] = await run(
     `select current_setting('server_encoding'), current_database(), current_user, coalesce(current_schema(), ''),
        coalesce(has_schema_privilege(current_schema(), 'CREATE'), false),
        (select source from pg_settings where name = 'search_path')`
   )
-  const [encoding, database, user, schema, mayCreate, source] = (place ?? []).map(String)
-  const obstacles: string[] = []
-  const rights: string[] = []
+  const [encoding, database, user, schema, mayCreate, source] = (settings ?? []).map(String)
+  const blockers: string[] = []
+  const missingPrivileges: string[] = []
   if (encoding !== 'UTF8') {
-    obstacles.push(
+    blockers.push(
       `the database ${database} is in ${encoding} and cannot store all text, not even €: create database … encoding 'UTF8' template template0, and move what is in this one over with pg_dump and psql`
     )
   }
-  const hidden = await run(
+  const unreachableSchemas = await run(
     `select n.nspname from pg_class c join pg_namespace n on n.oid = c.relnamespace
      where c.relname = 'clientes' and c.relkind in ('r', 'p') and n.nspname not like 'pg_temp%' and to_regclass('clientes') is null`
   )
   if (schema === '') {
-    obstacles.push(
+    blockers.push(
       `no schema of the account's search_path is there: alter role ${quote(String(user))} in database ${quote(String(database))} set search_path = …`
     )
   } else if (mayCreate !== 'true') {
-    rights.push(
+    missingPrivileges.push(
       `${user} may not make tables in the schema ${schema}: grant create on schema ${quote(String(schema))} to ${quote(String(user))}`
     )
   }
   // Whoever chose a search_path meant it.
-  if (hidden.length > 0 && ['default', 'configuration file'].includes(String(source))) {
-    obstacles.push(
-      `the table clientes is in the schema ${hidden.map(([name]) => name).join(', ')}, where it is not looked for: alter role ${quote(String(user))} in database ${quote(String(database))} set search_path = ${quote(String(hidden[0]?.[0]))} (or = ${schema || 'public'}, to begin there without it)`
+  if (unreachableSchemas.length > 0 && ['default', 'configuration file'].includes(String(source))) {
+    blockers.push(
+      `the table clientes is in the schema ${unreachableSchemas.map(([name]) => name).join(', ')}, where it is not looked for: alter role ${quote(String(user))} in database ${quote(String(database))} set search_path = ${quote(String(unreachableSchemas[0]?.[0]))} (or = ${schema || 'public'}, to begin there without it)`
     )
   }
-  return { obstacles, rights }
+  return { blockers, missingPrivileges }
 }
 
 /** Checks the primary key and its sequence. Rows imported with their ids leave the sequence at 1. */
-async function mendId(
-  run: RunStatement,
-  table: Found,
+async function inspectIdColumn(
+  run: RawQueryRunner,
+  table: PostgresTableInfo,
   id: string,
-  repairs: Repair[],
-  obstacles: string[],
-  rights: string[]
+  repairs: SchemaRepair[],
+  blockers: string[],
+  missingPrivileges: string[]
 ): Promise<void> {
   const { name } = table
   const alter = `alter table ${name}`
-  const hasKey = table.primaryKey.length > 0
+  const hasPrimaryKey = table.primaryKey.length > 0
   const [row] = await run(
-    `select count(*), ${hasKey ? 'count(*)' : `count(distinct ${id})`}, coalesce(max(${id}), 0) from ${name}`
+    `select count(*), ${hasPrimaryKey ? 'count(*)' : `count(distinct ${id})`}, coalesce(max(${id}), 0) from ${name}`
   )
   const [rows = 0, distinct = 0, max = 0] = (row ?? []).map(Number)
-  const column = columnOf(table, id) as FoundColumn
+  const column = findColumn(table, id) as ColumnInfo
   const [sequence] = await run(
     `select s.oid::regclass::text, has_sequence_privilege(s.oid, 'USAGE, UPDATE'), has_sequence_privilege(s.oid, 'SELECT'), has_sequence_privilege(s.oid, 'UPDATE'), q.seqincrement, q.seqmax
      from pg_class s join pg_sequence q on q.seqrelid = s.oid join pg_depend d
@@ -150,32 +150,32 @@ async function mendId(
         or d.deptype = 'i' and d.refobjid = ${table.oid} and d.refobjsubid = (select attnum from pg_attribute where attrelid = ${table.oid} and attname = '${id}')
      limit 1`
   )
-  let next = 0
+  let nextId = 0
   if (sequence) {
-    const [of, isUsable, isReadable, isSettable, increment, limit] = sequence
+    const [sequenceName, isUsable, isReadable, isSettable, increment, limit] = sequence
     if (isUsable !== true) {
-      obstacles.push(
-        `the sequence ${of}, which numbers ${name}, may not be used: grant usage, select, update on sequence ${of} to carrinho's account`
+      blockers.push(
+        `the sequence ${sequenceName}, which numbers ${name}, may not be used: grant usage, select, update on sequence ${sequenceName} to carrinho's account`
       )
       return
     }
     if (isReadable !== true || isSettable !== true) {
-      rights.push(
-        `the sequence ${of}, which numbers ${name}, may not be set: grant usage, select, update on sequence ${of} to carrinho's account`
+      missingPrivileges.push(
+        `the sequence ${sequenceName}, which numbers ${name}, may not be set: grant usage, select, update on sequence ${sequenceName} to carrinho's account`
       )
       return
     }
-    const [state] = await run(`select last_value, is_called from ${of}`)
-    next = Number(state?.[0]) + (state?.[1] === true ? Number(increment) : 0)
-    if (Number(limit) < MAX_ID) {
+    const [state] = await run(`select last_value, is_called from ${sequenceName}`)
+    nextId = Number(state?.[0]) + (state?.[1] === true ? Number(increment) : 0)
+    if (Number(limit) < MAX_ROW_ID) {
       repairs.push({
-        statement: `alter sequence ${of} as integer maxvalue ${MAX_ID}`,
+        statement: `alter sequence ${sequenceName} as integer maxvalue ${MAX_ROW_ID}`,
         note: `the counter of ${name} ended at ${limit}`
       })
     }
   }
-  obstacles.push(...idObstacles(name, id, { rows, distinct, max }, hasKey, next))
-  if (!hasKey) {
+  blockers.push(...findIdBlockers(name, id, { rows, distinct, max }, hasPrimaryKey, nextId))
+  if (!hasPrimaryKey) {
     repairs.push({ statement: `${alter} add primary key (${id})`, note: `${name} had no primary key` })
   }
   if (column.type === 'smallint') {
@@ -187,19 +187,19 @@ async function mendId(
       statement: `${alter} alter column ${id} add generated by default as identity (start with ${max + 1})`,
       note: `${name}.${id} did not number new rows by itself`
     })
-  } else if (next <= max) {
+  } else if (nextId <= max) {
     repairs.push(
       // Nobody adds a row meanwhile, so that the counter is not set back behind one.
       { statement: `lock table ${name} in share row exclusive mode` },
       {
         statement: `select setval('${String(sequence[0]).replaceAll("'", "''")}', (select max(${id}) from ${name}))`,
-        note: `the counter of ${name} was at ${next}, behind its highest id ${max}`
+        note: `the counter of ${name} was at ${nextId}, behind its highest id ${max}`
       }
     )
   }
 }
 
-async function readTables(run: RunStatement): Promise<Found[]> {
+async function readTables(run: RawQueryRunner): Promise<PostgresTableInfo[]> {
   const tables = await run(
     `select c.oid, c.relname, c.relkind, pg_get_userbyid(c.relowner), pg_has_role(c.relowner, 'USAGE')
      from pg_class c join pg_namespace n on n.oid = c.relnamespace
@@ -222,41 +222,44 @@ async function readTables(run: RunStatement): Promise<Found[]> {
      where i.indisunique and i.indrelid = any ($1)`,
     [tables.map(([oid]) => Number(oid))]
   )
-  return tables.map(([oid, tableName, kind, owner, isMine]) => {
+  return tables.map(([oid, tableName, kind, owner, isOwnedByUser]) => {
     const name = String(tableName)
-    const own = columns.filter(row => row[0] === oid)
-    const keys = indexes.filter(row => row[0] === oid)
+    const tableColumns = columns.filter(row => row[0] === oid)
+    const tableIndexes = indexes.filter(row => row[0] === oid)
     return {
       oid: Number(oid),
       name,
       kind: kind === 'r' || kind === 'p' ? 'table' : 'other',
       owner: String(owner),
-      isMine: isMine === true,
-      columns: own.map(([, column, type, notNull, hasDefault, generated, identity, expression]) => ({
+      isOwnedByUser: isOwnedByUser === true,
+      columns: tableColumns.map(([, column, type, notNull, hasDefault, generated, identity, expression]) => ({
         name: String(column),
         type: String(type),
         nullable: notNull !== true,
         hasDefault: hasDefault === true && generated === '',
         isGenerated: generated !== '',
-        isCounter: identity !== '' || /^nextval\(/.test(String(expression))
+        isAutoIncrement: identity !== '' || /^nextval\(/.test(String(expression))
       })),
-      uncertain: own.filter(row => row[8] === true).map(row => String(row[1])),
-      primaryKey: keys.filter(row => row[2] === true).flatMap(row => row[4] as string[]),
-      uniques: keys
-        .filter(([, index, isPrimary, , of]) => isPrimary !== true && !isOwnUnique(String(index), of as string[]))
-        .map(([, index, , constraint, of, isNeeded, path]) => ({
+      nondeterministicColumns: tableColumns.filter(row => row[8] === true).map(row => String(row[1])),
+      primaryKey: tableIndexes.filter(row => row[2] === true).flatMap(row => row[4] as string[]),
+      uniqueIndexes: tableIndexes
+        .filter(
+          ([, index, isPrimary, , indexColumns]) =>
+            isPrimary !== true && !isEmailKeyIndex(String(index), indexColumns as string[])
+        )
+        .map(([, index, , constraint, indexColumns, isReferenced, qualifiedName]) => ({
           name: String(index),
-          columns: of as string[],
-          drop:
-            isNeeded === true
+          columns: indexColumns as string[],
+          dropStatement:
+            isReferenced === true
               ? undefined
               : constraint === null
-                ? `drop index ${path}`
+                ? `drop index ${qualifiedName}`
                 : `alter table ${quote(name)} drop constraint ${quote(String(constraint))}`
         }))
     }
   })
 }
 
-const isOwnUnique = (index: string, columns: string[]) =>
+const isEmailKeyIndex = (index: string, columns: string[]) =>
   index.startsWith('clientes_email_key') && columns.join() === 'email_key'

@@ -1,52 +1,52 @@
-import type { RunStatement } from '../dialect.ts'
+import type { RawQueryRunner } from '../dialect.ts'
 import {
-  columnOf,
-  commonObstacles,
-  type FoundTable,
-  guideTables,
-  idObstacles,
-  type Repair,
-  type Survey
+  findColumn,
+  findCommonBlockers,
+  findIdBlockers,
+  LEGACY_TABLES,
+  type SchemaInspection,
+  type SchemaRepair,
+  type TableInfo
 } from './inspection.ts'
-import { nullRepairs, uniqueRepairs } from './repairs.ts'
+import { planNullRepairs, planUniqueIndexDrops } from './repairs.ts'
 
 const quote = (name: string) => `"${name.replaceAll('"', '""')}"`
 
 /** What is there, what `migrate` mends of it, and what it cannot. Reads only. */
-export async function surveySqlite(run: RunStatement): Promise<Survey> {
-  const found = await readTables(run)
-  const obstacles = commonObstacles(found, quote)
-  const repairs: Repair[] = []
-  for (const guide of guideTables) {
-    const table = found.find(({ name }) => name === guide.name)
-    if (!table || obstacles.some(line => line.includes(guide.name))) continue
-    const id = columnOf(table, guide.id)
+export async function inspectSqliteSchema(run: RawQueryRunner): Promise<SchemaInspection> {
+  const tables = await readTables(run)
+  const blockers = findCommonBlockers(tables, quote)
+  const repairs: SchemaRepair[] = []
+  for (const legacy of LEGACY_TABLES) {
+    const table = tables.find(({ name }) => name === legacy.name)
+    if (!table || blockers.some(line => line.includes(legacy.name))) continue
+    const id = findColumn(table, legacy.idColumn)
     // Only INTEGER, in full, makes it the row's own number, which SQLite gives.
-    if (id?.type !== 'integer' || table.primaryKey.join() !== guide.id) {
-      obstacles.push(
-        `${guide.name}.${guide.id} does not number new rows by itself: make the table anew with ${guide.id} integer primary key, and copy the rows over`
+    if (id?.type !== 'integer' || table.primaryKey.join() !== legacy.idColumn) {
+      blockers.push(
+        `${legacy.name}.${legacy.idColumn} does not number new rows by itself: make the table anew with ${legacy.idColumn} integer primary key, and copy the rows over`
       )
       continue
     }
-    const [row] = await run(`select count(*), count(*), coalesce(max(${guide.id}), 0) from ${guide.name}`)
+    const [row] = await run(`select count(*), count(*), coalesce(max(${legacy.idColumn}), 0) from ${legacy.name}`)
     const [rows = 0, distinct = 0, max = 0] = (row ?? []).map(Number)
-    obstacles.push(...idObstacles(guide.name, guide.id, { rows, distinct, max }, true))
-    repairs.push(...uniqueRepairs(table, guide))
-    for (const name of [...guide.texts, 'quantidade']) {
-      if (!columnOf(table, name)?.nullable) continue
-      repairs.push(...(await nullRepairs(run, guide.name, name, name === 'quantidade' ? '1' : "''")))
+    blockers.push(...findIdBlockers(legacy.name, legacy.idColumn, { rows, distinct, max }, true))
+    repairs.push(...planUniqueIndexDrops(table, legacy))
+    for (const name of [...legacy.textColumns, 'quantidade']) {
+      if (!findColumn(table, name)?.nullable) continue
+      repairs.push(...(await planNullRepairs(run, legacy.name, name, name === 'quantidade' ? '1' : "''")))
     }
-    if (guide.name === 'clientes' && !columnOf(table, 'email_key')) {
+    if (legacy.name === 'clientes' && !findColumn(table, 'email_key')) {
       repairs.push(
         { statement: 'alter table clientes add column email_key text', note: 'clientes had no email_key' },
         { statement: 'create unique index clientes_email_key on clientes (email_key)' }
       )
     }
   }
-  return { obstacles, rights: [], repairs }
+  return { blockers, missingPrivileges: [], repairs }
 }
 
-async function readTables(run: RunStatement): Promise<FoundTable[]> {
+async function readTables(run: RawQueryRunner): Promise<TableInfo[]> {
   const tables = await run(
     `select name, type from sqlite_master where type in ('table', 'view') and name not like 'sqlite!_%' escape '!'`
   )
@@ -58,7 +58,7 @@ async function readTables(run: RunStatement): Promise<FoundTable[]> {
         name
       ])
       const indexes = await run('select name, origin, partial from pragma_index_list(?) where "unique" = 1', [name])
-      const uniques = await Promise.all(
+      const uniqueIndexes = await Promise.all(
         indexes
           .filter(([, origin]) => origin !== 'pk')
           .map(async ([index, origin]) => ({
@@ -67,26 +67,28 @@ async function readTables(run: RunStatement): Promise<FoundTable[]> {
               ([column]) => String(column ?? 'an expression').toLowerCase()
             ),
             // An index declared in `create table` cannot be dropped.
-            drop: origin === 'c' ? `drop index ${quote(String(index))}` : undefined
+            dropStatement: origin === 'c' ? `drop index ${quote(String(index))}` : undefined
           }))
       )
       return {
         name,
         kind: type === 'table' ? ('table' as const) : ('other' as const),
-        columns: columns.map(([column, columnType, notNull, fallback, pk, hidden]) => ({
+        columns: columns.map(([column, columnType, notNull, defaultValue, pk, hidden]) => ({
           name: String(column).toLowerCase(),
           type: String(columnType).toLowerCase(),
           nullable: Number(notNull) === 0,
-          hasDefault: fallback !== null,
+          hasDefault: defaultValue !== null,
           isGenerated: Number(hidden) > 1,
-          isCounter: Number(pk) > 0
+          isAutoIncrement: Number(pk) > 0
         })),
         primaryKey: columns
           .filter(row => Number(row[4]) > 0)
           .sort((a, b) => Number(a[4]) - Number(b[4]))
           .map(([column]) => String(column).toLowerCase()),
         // A unique e-mail keeps nobody out whom the unique login key would let in.
-        uniques: uniques.filter(({ columns: of }) => !['email_key', 'email'].includes(of.join()))
+        uniqueIndexes: uniqueIndexes.filter(
+          ({ columns: indexColumns }) => !['email_key', 'email'].includes(indexColumns.join())
+        )
       }
     })
   )

@@ -1,14 +1,14 @@
 import { randomBytes } from 'node:crypto'
-import { Refusal } from '../../shared/errors.ts'
-import type { RunStatement } from '../dialect.ts'
-import type { Verdict } from '../errors.ts'
+import { CliError } from '../../shared/errors.ts'
+import type { RawQueryRunner } from '../dialect.ts'
+import type { ErrorClass } from '../errors.ts'
 import { type Clock, realClock } from '../pool/clock.ts'
 
 const LEASE_MS = 15_000
-const RENEW_MS = 4000
-const POLL_MS = 150
-const SAY_AFTER_MS = 1000
-const GIVE_UP_MS = 10 * 60_000
+const RENEW_INTERVAL_MS = 4000
+const POLL_INTERVAL_MS = 150
+const REPORT_WAIT_AFTER_MS = 1000
+const ACQUIRE_TIMEOUT_MS = 10 * 60_000
 
 /**
  * Runs `work` while holding a row that only one may hold, on every node of a Galera cluster: there GET_LOCK is local to
@@ -17,10 +17,10 @@ const GIVE_UP_MS = 10 * 60_000
  * @param say is told once what it waits for, when that takes longer than a second
  * @throws Refusal when the lock was not free within ten minutes
  */
-export async function leaseLock<R>(
-  run: RunStatement,
-  verdict: (error: unknown) => Verdict,
-  say: (line: string) => void,
+export async function withLeaseLock<R>(
+  run: RawQueryRunner,
+  classifyError: (error: unknown) => ErrorClass,
+  report: (line: string) => void,
   work: () => Promise<R>,
   clock: Clock = realClock
 ): Promise<R> {
@@ -28,15 +28,15 @@ export async function leaseLock<R>(
   await run(
     'create table if not exists schema_lock (id int not null primary key, holder varchar(16) not null, expires_at bigint not null) engine = InnoDB'
   )
-  await take(run, verdict, say, holder, clock)
-  const renewLater = () =>
-    clock.after(RENEW_MS, () => {
-      renewal = renewLater()
+  await acquireLease(run, classifyError, report, holder, clock)
+  const scheduleRenewal = () =>
+    clock.after(RENEW_INTERVAL_MS, () => {
+      renewal = scheduleRenewal()
       run('update schema_lock set expires_at = ? where id = 1 and holder = ?', [Date.now() + LEASE_MS, holder]).catch(
         () => {} // the lease then runs out, which is what a lost connection must lead to
       )
     })
-  let renewal = renewLater()
+  let renewal = scheduleRenewal()
   try {
     return await work()
   } finally {
@@ -49,42 +49,42 @@ export async function leaseLock<R>(
  * Waits for the lease and takes it. Another's lease has expired when it was not renewed for LEASE_MS by our own clock, as the holder's
  * clock may be wrong.
  */
-async function take(
-  run: RunStatement,
-  verdict: (error: unknown) => Verdict,
-  say: (line: string) => void,
+async function acquireLease(
+  run: RawQueryRunner,
+  classifyError: (error: unknown) => ErrorClass,
+  report: (line: string) => void,
   holder: string,
   clock: Clock
 ): Promise<void> {
   const startedAt = clock.now()
-  let seen = ''
-  let seenAt = startedAt
-  let hasSaid = false
-  while (clock.now() < startedAt + GIVE_UP_MS) {
+  let lastLease = ''
+  let lastLeaseChangedAt = startedAt
+  let hasReported = false
+  while (clock.now() < startedAt + ACQUIRE_TIMEOUT_MS) {
     try {
       await run('insert into schema_lock (id, holder, expires_at) values (1, ?, ?)', [holder, Date.now() + LEASE_MS])
       return
     } catch (error) {
-      if (!['duplicate', 'again'].includes(verdict(error))) throw error
+      if (!['duplicate', 'retryable'].includes(classifyError(error))) throw error
     }
     const [lease] = await run('select holder, expires_at from schema_lock where id = 1')
     const now = clock.now()
-    if (String(lease) !== seen) {
-      seen = String(lease)
-      seenAt = now
-    } else if (lease && now > seenAt + LEASE_MS) {
+    if (String(lease) !== lastLease) {
+      lastLease = String(lease)
+      lastLeaseChangedAt = now
+    } else if (lease && now > lastLeaseChangedAt + LEASE_MS) {
       await run('delete from schema_lock where id = 1 and holder = ? and expires_at = ?', lease).catch(error => {
-        if (verdict(error) !== 'again') throw error
+        if (classifyError(error) !== 'retryable') throw error
       })
       continue
     }
-    if (!hasSaid && now > startedAt + SAY_AFTER_MS) {
-      hasSaid = true
-      say(
+    if (!hasReported && now > startedAt + REPORT_WAIT_AFTER_MS) {
+      hasReported = true
+      report(
         `waiting for another migration (schema_lock): this one begins when that ends, or ${LEASE_MS / 1000} s after its last sign of life`
       )
     }
-    await new Promise<void>(resolve => clock.after(POLL_MS, resolve))
+    await new Promise<void>(resolve => clock.after(POLL_INTERVAL_MS, resolve))
   }
-  throw new Refusal('another migration has been running for ten minutes: try again when it has ended')
+  throw new CliError('another migration has been running for ten minutes: try again when it has ended')
 }

@@ -1,51 +1,51 @@
 import { connect as connectTcp, isIP, type Socket } from 'node:net'
 import mysql, { type Connection, type ConnectionOptions, type QueryError, type ResultSetHeader } from 'mysql2'
 import type { DatabaseLimits } from '../../config/config.ts'
-import type { ServerDatabase } from '../../config/database-url.ts'
-import type { Answer } from '../connection.ts'
+import type { ServerDatabaseConfig } from '../../config/database-url.ts'
+import type { QueryResult } from '../connection.ts'
 import { ConnectionLost, NoConnection, StatementTimeout } from '../pool/errors.ts'
-import { loginMistake } from './mysql-errors.ts'
-import { refuseOld } from './server-version.ts'
-import { bounded } from './statement-timeout.ts'
-import { tlsOptions, withOptionalTls } from './tls.ts'
+import { explainUnsupportedAuth } from './mysql-errors.ts'
+import { assertSupportedServerVersion } from './server-version.ts'
+import { withStatementTimeout } from './statement-timeout.ts'
+import { buildTlsOptions, withOptionalTls } from './tls.ts'
 
 /**
  * What every session says, whatever the server's own settings and its `init_connect` are. A server may ignore the character
  * set of the handshake (`skip-character-set-client-handshake`). Messages in English, as a key's name is read from one.
  */
-export const SESSION = `set session time_zone = '+00:00', autocommit = 1, sql_safe_updates = 0, lc_messages = 'en_US',
+export const SESSION_SETUP_SQL = `set session time_zone = '+00:00', autocommit = 1, sql_safe_updates = 0, lc_messages = 'en_US',
   character_set_client = utf8mb4, character_set_results = utf8mb4, collation_connection = utf8mb4_unicode_ci`
 
 /**
  * A connection and the socket under it, which is ours to destroy: that ends it at once, and its statement fails. The
  * driver's destroy() waits for a goodbye, and leaves the statement waiting too.
  */
-export interface Wire {
+export interface MysqlLink {
   connection: Connection
   socket: Socket
 }
 
 /** @throws NoConnection, also when it leads to a server that carrinho cannot work with */
-export async function openWire(database: ServerDatabase, limits: DatabaseLimits): Promise<Wire> {
-  const wire = await withOptionalTls(database, chosen => open(chosen, limits))
+export async function openMysqlLink(database: ServerDatabaseConfig, limits: DatabaseLimits): Promise<MysqlLink> {
+  const link = await withOptionalTls(database, settings => open(settings, limits))
   try {
     // Asked first, as an old server refuses the session's settings, too. A greeting's version may be a proxy's.
-    const { rows } = await query(wire, "show variables like 'version'", [], limits.connectMs)
+    const { rows } = await runTextQuery(link, "show variables like 'version'", [], limits.connectMs)
     const version = String(rows[0]?.[1])
     // Settings of the session and `add column if not exists`, which migrations use, are MariaDB's alone.
     if (!version.includes('MariaDB')) {
       throw new NoConnection('connect', `the server is MySQL or another relative (${version}), expects MariaDB`)
     }
-    refuseOld('MariaDB', version)
-    return wire
+    assertSupportedServerVersion('MariaDB', version)
+    return link
   } catch (error) {
-    wire.socket.destroy()
+    link.socket.destroy()
     throw error
   }
 }
 
-async function open(database: ServerDatabase, limits: DatabaseLimits): Promise<Wire> {
-  const ssl = database.tls && tlsOptions(database.tls)
+async function open(database: ServerDatabaseConfig, limits: DatabaseLimits): Promise<MysqlLink> {
+  const ssl = database.tls && buildTlsOptions(database.tls)
   // A peer that vanishes without FIN is noticed while the connection is idle.
   const keepAlive = { keepAlive: true, keepAliveInitialDelay: 1000 }
   const socket = connectTcp({ host: database.host, port: database.port, noDelay: true, ...keepAlive })
@@ -74,7 +74,9 @@ async function open(database: ServerDatabase, limits: DatabaseLimits): Promise<W
     const fail = (error: unknown) => {
       clearTimeout(timer)
       socket.destroy()
-      reject(new NoConnection('connect', 'cannot connect to the database', { cause: loginMistake(error) ?? error }))
+      reject(
+        new NoConnection('connect', 'cannot connect to the database', { cause: explainUnsupportedAuth(error) ?? error })
+      )
     }
     // connectTimeout covers TCP only; a frozen node accepts and then says nothing.
     const timer = setTimeout(() => fail(new StatementTimeout(limits.connectMs)), limits.connectMs)
@@ -88,31 +90,31 @@ async function open(database: ServerDatabase, limits: DatabaseLimits): Promise<W
 }
 
 /** Matches a statement that returns rows, with or without a comment before it. */
-export const SELECT = /^\s*(?:\/\*.*?\*\/\s*)?(?:select|show)\b/i
+export const RETURNS_ROWS_PATTERN = /^\s*(?:\/\*.*?\*\/\s*)?(?:select|show)\b/i
 
 /** One statement as text. */
-export const query = (
-  { connection, socket }: Wire,
+export const runTextQuery = (
+  { connection, socket }: MysqlLink,
   sql: string,
   values: unknown[],
   timeoutMs: number,
   destroy: () => void = () => socket.destroy()
-): Promise<Answer> =>
-  answerWithin(timeoutMs, destroy, done => connection.query({ sql, values }, done), SELECT.test(sql))
+): Promise<QueryResult> =>
+  awaitDriverResult(timeoutMs, destroy, done => connection.query({ sql, values }, done), RETURNS_ROWS_PATTERN.test(sql))
 
-type Callback = (error: QueryError | null, result: unknown) => void
+type DriverCallback = (error: QueryError | null, result: unknown) => void
 
 /**
  * Turns the driver's callback into an Answer or one of our errors. @throws like `bounded`|@param isSelect a bare OK then counts as a
  * lost connection: taking it for an empty result would sign people out
  */
-export const answerWithin = (
+export const awaitDriverResult = (
   timeoutMs: number,
   destroy: () => void,
-  start: (done: Callback) => void,
+  start: (done: DriverCallback) => void,
   isSelect = false
-): Promise<Answer> =>
-  bounded(timeoutMs, destroy, (resolve, reject) =>
+): Promise<QueryResult> =>
+  withStatementTimeout(timeoutMs, destroy, (resolve, reject) =>
     start((error, result) => {
       // What has a SQL state is the server's own; everything else means the connection broke.
       if (error) reject(error.sqlState === undefined ? new ConnectionLost(error) : error)

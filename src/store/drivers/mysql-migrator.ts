@@ -1,59 +1,61 @@
 import type { DatabaseLimits } from '../../config/config.ts'
-import type { ServerDatabase } from '../../config/database-url.ts'
-import { Refusal } from '../../shared/errors.ts'
-import { surveyMysql } from '../adoption/inspect-mysql.ts'
-import type { Migrator, RunStatement } from '../dialect.ts'
-import { leaseLock } from './lease-lock.ts'
-import { isWaitTimeout, mysqlVerdict } from './mysql-errors.ts'
-import { openWire, query, SESSION, type Wire } from './mysql-link.ts'
+import type { ServerDatabaseConfig } from '../../config/database-url.ts'
+import { CliError } from '../../shared/errors.ts'
+import { inspectMysqlSchema } from '../adoption/inspect-mysql.ts'
+import type { Migrator, RawQueryRunner } from '../dialect.ts'
+import { withLeaseLock } from './lease-lock.ts'
+import { classifyMysqlError, isLockWaitTimeout } from './mysql-errors.ts'
+import { type MysqlLink, openMysqlLink, runTextQuery, SESSION_SETUP_SQL } from './mysql-link.ts'
 
 /** Altering a large table takes its time. */
-const MIGRATION_MS = 30 * 60_000
+const STATEMENT_TIMEOUT_MS = 30 * 60_000
 /** The longest wait for a lock that another program holds. */
-const LOCK_SECONDS = 60
+const LOCK_TIMEOUT_SECONDS = 60
 
 /** Strict, so that nothing is cut to fit; a row with the id 0 keeps it; foreign keys do not hold their columns' types. */
-const MIGRATION_SESSION = `${SESSION}, foreign_key_checks = 0, lock_wait_timeout = ${LOCK_SECONDS}, innodb_lock_wait_timeout = ${LOCK_SECONDS},
+const MIGRATION_SESSION_SQL = `${SESSION_SETUP_SQL}, foreign_key_checks = 0, lock_wait_timeout = ${LOCK_TIMEOUT_SECONDS}, innodb_lock_wait_timeout = ${LOCK_TIMEOUT_SECONDS},
   sql_mode = 'STRICT_ALL_TABLES,NO_ENGINE_SUBSTITUTION,NO_AUTO_VALUE_ON_ZERO', max_statement_time = 0`
 
-export const mysqlMigrator = (database: ServerDatabase, limits: DatabaseLimits): Migrator => ({
+export const createMysqlMigrator = (database: ServerDatabaseConfig, limits: DatabaseLimits): Migrator => ({
   folder: 'mysql',
-  survey: surveyMysql,
-  columnsOf: async (run, table) => {
+  inspectSchema: inspectMysqlSchema,
+  listColumns: async (run, table) => {
     const rows = await run(
       'select column_name from information_schema.columns where table_schema = database() and table_name = ?',
       [table]
     )
     return rows.map(([name]) => String(name))
   },
-  inspect: work => onConnections(database, limits, 1, ([run]) => work(run as RunStatement)),
+  withConnection: work => withConnections(database, limits, 1, ([run]) => work(run as RawQueryRunner)),
   // One alters tables for as long as that takes, the other keeps the lease meanwhile.
-  exclusively: (say, work) =>
-    onConnections(database, limits, 2, ([worker, keeper]) =>
-      leaseLock(keeper as RunStatement, mysqlVerdict, say, () => work(worker as RunStatement))
+  withMigrationLock: (report, work) =>
+    withConnections(database, limits, 2, ([runMigration, runLease]) =>
+      withLeaseLock(runLease as RawQueryRunner, classifyMysqlError, report, () => work(runMigration as RawQueryRunner))
     )
 })
 
-async function onConnections<R>(
-  database: ServerDatabase,
+async function withConnections<R>(
+  database: ServerDatabaseConfig,
   limits: DatabaseLimits,
   count: number,
-  work: (runs: RunStatement[]) => Promise<R>
+  work: (runners: RawQueryRunner[]) => Promise<R>
 ): Promise<R> {
-  const opened: Wire[] = []
+  const opened: MysqlLink[] = []
   try {
-    const runs: RunStatement[] = []
+    const runners: RawQueryRunner[] = []
     for (let i = 0; i < count; i++) {
-      const wire = await openWire(database, limits)
-      opened.push(wire)
-      runs.push(async (statement, params = []) => (await query(wire, statement, params, MIGRATION_MS)).rows)
-      await query(wire, MIGRATION_SESSION, [], limits.connectMs)
+      const link = await openMysqlLink(database, limits)
+      opened.push(link)
+      runners.push(
+        async (statement, params = []) => (await runTextQuery(link, statement, params, STATEMENT_TIMEOUT_MS)).rows
+      )
+      await runTextQuery(link, MIGRATION_SESSION_SQL, [], limits.connectMs)
     }
-    return await work(runs)
+    return await work(runners)
   } catch (error) {
-    if (!isWaitTimeout(error)) throw error
-    throw new Refusal(
-      `another program has held on to a table or row for ${LOCK_SECONDS} s (show processlist tells which): try again when it has let go`
+    if (!isLockWaitTimeout(error)) throw error
+    throw new CliError(
+      `another program has held on to a table or row for ${LOCK_TIMEOUT_SECONDS} s (show processlist tells which): try again when it has let go`
     )
   } finally {
     for (const { socket } of opened) socket.destroy()

@@ -1,74 +1,79 @@
 import { createHash } from 'node:crypto'
 import pg from 'pg'
 import type { DatabaseLimits } from '../../config/config.ts'
-import type { ServerDatabase } from '../../config/database-url.ts'
-import type { Answer, Connection, NodeInfo } from '../connection.ts'
+import type { ServerDatabaseConfig } from '../../config/database-url.ts'
+import type { DbConnection, DbNodeInfo, QueryResult } from '../connection.ts'
 import { ConnectionLost, NoConnection } from '../pool/errors.ts'
-import { isSqlState, loginMistake } from './postgres-errors.ts'
-import { IDLE_TRANSACTION_SECONDS, ServerConnection, SIGN_OF_LIFE } from './server-connection.ts'
-import { refuseOld } from './server-version.ts'
-import { bounded } from './statement-timeout.ts'
-import { tlsOptions, withOptionalTls } from './tls.ts'
+import { explainUnsupportedAuth, isSqlState } from './postgres-errors.ts'
+import { IDLE_TRANSACTION_TIMEOUT_SECONDS, PING_QUERY, ServerConnection } from './server-connection.ts'
+import { assertSupportedServerVersion } from './server-version.ts'
+import { withStatementTimeout } from './statement-timeout.ts'
+import { buildTlsOptions, withOptionalTls } from './tls.ts'
 
 /** pgpool keeps a statement that begins with a comment on the primary; to PostgreSQL it is only a comment. */
-export const ON_PRIMARY = '/*NO LOAD BALANCE*/ '
+export const PGPOOL_PRIMARY_HINT = '/*NO LOAD BALANCE*/ '
 
 /**
  * A statement that makes the primary end a transaction which is idle for `ms`, or whose client is unreachable that long (a
  * half-received statement does not count as idle). It avoids `set`, which pgpool also sends to the standby: every transaction is idle
  * there, and ending that session would end the client's.
  */
-export function giveUpTransactions(ms: number, scope: 'session' | 'transaction'): string {
+export function buildIdleTimeoutSql(ms: number, scope: 'session' | 'transaction'): string {
   const settings = {
     idle_in_transaction_session_timeout: ms,
     tcp_user_timeout: ms,
     tcp_keepalives_idle: 1,
     tcp_keepalives_interval: 1
   }
-  const set = Object.entries(settings).map(
+  const calls = Object.entries(settings).map(
     ([name, value]) => `set_config('${name}', '${value}', ${scope === 'transaction'})`
   )
-  return `${ON_PRIMARY}select ${set.join(', ')}`
+  return `${PGPOOL_PRIMARY_HINT}select ${calls.join(', ')}`
 }
 
-const SELECT = /^\s*select\b/i
+const SELECT_PATTERN = /^\s*select\b/i
 
 /** @throws NoConnection */
-export const connect = (database: ServerDatabase, limits: DatabaseLimits, onPrimary: boolean): Promise<Connection> =>
-  withOptionalTls(database, chosen => open(chosen, limits, onPrimary))
+export const connectPostgres = (
+  database: ServerDatabaseConfig,
+  limits: DatabaseLimits,
+  onPrimary: boolean
+): Promise<DbConnection> => withOptionalTls(database, settings => open(settings, limits, onPrimary))
 
-async function open(database: ServerDatabase, limits: DatabaseLimits, onPrimary: boolean): Promise<Connection> {
+async function open(database: ServerDatabaseConfig, limits: DatabaseLimits, onPrimary: boolean): Promise<DbConnection> {
   const client = new pg.Client({
     host: database.host,
     port: database.port,
     user: database.user,
     password: database.password,
     database: database.name,
-    ssl: database.tls ? tlsOptions(database.tls) : false,
+    ssl: database.tls ? buildTlsOptions(database.tls) : false,
     connectionTimeoutMillis: limits.connectMs,
     keepAlive: true,
     keepAliveInitialDelayMillis: 1000,
     application_name: 'carrinho',
-    types: { getTypeParser: parserOf }
+    types: { getTypeParser: getTypeParser }
   })
   const connection = new PostgresConnection(client, database.host, onPrimary)
-  catchParser(client)
+  catchParserErrors(client)
   try {
     await client.connect()
     await connection.setTimeouts(limits)
-    const { role } = await connection.describe(limits.connectMs)
+    const { role } = await connection.fetchNodeInfo(limits.connectMs)
     // pgpool sends even these statements to a standby while it has no primary, for a second or two as it makes up its mind.
     if (onPrimary && role === 'standby') throw new Error(`${connection.node} is a standby, whose reads may be old`)
     await connection.check(limits.connectMs)
     return connection
   } catch (error) {
     connection.destroy()
-    throw new NoConnection('connect', 'cannot connect to the database', { cause: loginMistake(error) ?? error })
+    throw new NoConnection('connect', 'cannot connect to the database', {
+      cause: explainUnsupportedAuth(error) ?? error
+    })
   }
 }
 
 /** The driver throws from its socket listener at a message that it cannot parse. This ends the connection instead of the process. */
-function catchParser(client: pg.Client): void {
+function catchParserErrors(client: pg.Client): void {
   const { connection } = client
   connection.once(client.ssl ? 'sslconnect' : 'connect', () => {
     const { stream } = connection
@@ -86,37 +91,38 @@ function catchParser(client: pg.Client): void {
   })
 }
 
-const INT8 = 20
+const INT8_OID = 20
 /** int8 as a number: ours hold milliseconds and counts, far below 2^53. */
-const parserOf = ((oid: number, format: 'text') =>
-  oid === INT8 ? Number : pg.types.getTypeParser(oid, format)) as typeof pg.types.getTypeParser
+const getTypeParser = ((oid: number, format: 'text') =>
+  oid === INT8_OID ? Number : pg.types.getTypeParser(oid, format)) as typeof pg.types.getTypeParser
 
 /**
  * The names of prepared statements, by their text. A name is a hash of the text: with a counter, web servers that share a pooler's
  * session would run each other's statements.
  */
-const names = new Map<string, string>()
+const statementNames = new Map<string, string>()
 /** Set once a pooler is found to share sessions (PgBouncer's transaction mode). Statements are no longer prepared then. */
-let areSessionsLent = false
-const IS_THERE_ALREADY = '42P05'
+let areSessionsShared = false
+const DUPLICATE_PREPARED_STATEMENT = '42P05'
 const NO_SUCH_STATEMENT = '26000'
 
-interface NamedText {
+interface NamedStatement {
   name: string
   text: string
 }
 
-function nameOf(text: string): string {
-  const name = names.get(text) ?? `carrinho_${createHash('sha256').update(text).digest('base64url').slice(0, 22)}`
-  names.set(text, name)
+function getStatementName(text: string): string {
+  const name =
+    statementNames.get(text) ?? `carrinho_${createHash('sha256').update(text).digest('base64url').slice(0, 22)}`
+  statementNames.set(text, name)
   return name
 }
 
 class PostgresConnection extends ServerConnection {
-  readonly isCausal: boolean
+  readonly hasCausalReads: boolean
   readonly #client: pg.Client
   readonly #prefix: string
-  readonly #named = new Map<string, NamedText>()
+  readonly #namedStatements = new Map<string, NamedStatement>()
   readonly #destroy = () => this.destroy()
   /** Follows every `begin`. Undefined unless a pooler is in between. */
   #transactionSetup: string | undefined
@@ -124,8 +130,8 @@ class PostgresConnection extends ServerConnection {
   constructor(client: pg.Client, host: string, onPrimary: boolean) {
     super(host, client)
     this.#client = client
-    this.#prefix = onPrimary ? ON_PRIMARY : ''
-    this.isCausal = onPrimary
+    this.#prefix = onPrimary ? PGPOOL_PRIMARY_HINT : ''
+    this.hasCausalReads = onPrimary
   }
 
   /**
@@ -133,15 +139,15 @@ class PostgresConnection extends ServerConnection {
    * them again. It is recognised by the process id that it sends at login, which is not the backend's.
    */
   async setTimeouts({ statementMs, connectMs }: DatabaseLimits): Promise<void> {
-    const idleMs = IDLE_TRANSACTION_SECONDS * 1000
+    const idleMs = IDLE_TRANSACTION_TIMEOUT_SECONDS * 1000
     await this.run(`set statement_timeout = ${statementMs}`, [], connectMs)
-    const { rows } = await this.run(`${giveUpTransactions(idleMs, 'session')}, pg_backend_pid()`, [], connectMs)
+    const { rows } = await this.run(`${buildIdleTimeoutSql(idleMs, 'session')}, pg_backend_pid()`, [], connectMs)
     const { processID } = this.#client as pg.Client & { processID: number }
     if (rows[0]?.at(-1) === processID) return
-    this.#transactionSetup = `${giveUpTransactions(idleMs, 'transaction')}, set_config('statement_timeout', '${statementMs}', true)`
+    this.#transactionSetup = `${buildIdleTimeoutSql(idleMs, 'transaction')}, set_config('statement_timeout', '${statementMs}', true)`
   }
 
-  run(text: string, params: unknown[], timeoutMs: number): Promise<Answer> {
+  run(text: string, params: unknown[], timeoutMs: number): Promise<QueryResult> {
     const setup = text === 'begin' ? this.#transactionSetup : undefined
     if (setup === undefined) return this.#query(text, params, timeoutMs)
     // Two queries, as pgpool would send one with two statements to the primary alone.
@@ -151,20 +157,22 @@ class PostgresConnection extends ServerConnection {
     )
   }
 
-  #query(text: string, params: unknown[], timeoutMs: number): Promise<Answer> {
+  #query(text: string, params: unknown[], timeoutMs: number): Promise<QueryResult> {
     // Named, the server parses and plans it once a connection. What has no values is sent as it is.
-    const asked = params.length > 0 && !areSessionsLent ? this.#nameOf(text) : { text: this.#place(text) }
-    return bounded(timeoutMs, this.#destroy, (resolve, reject) =>
+    const statement =
+      params.length > 0 && !areSessionsShared ? this.#toNamedStatement(text) : { text: this.#addRoutingHint(text) }
+    return withStatementTimeout(timeoutMs, this.#destroy, (resolve, reject) =>
       this.#client.query(
-        { ...asked, values: params, rowMode: 'array' },
+        { ...statement, values: params, rowMode: 'array' },
         (error: unknown, result: pg.QueryArrayResult) => {
           if (error) {
             // A socket's EPIPE looks like a SQLSTATE, and a DatabaseError about unreadable bytes has none.
             const code = error instanceof pg.DatabaseError ? error.code : undefined
             const isBehindPooler = this.#transactionSetup !== undefined
-            if (code === IS_THERE_ALREADY || (code === NO_SUCH_STATEMENT && isBehindPooler)) areSessionsLent = true
+            if (code === DUPLICATE_PREPARED_STATEMENT || (code === NO_SUCH_STATEMENT && isBehindPooler))
+              areSessionsShared = true
             reject(isSqlState(code) ? error : new ConnectionLost(error))
-          } else if (result.rows.length === 0 && result.command !== 'SELECT' && SELECT.test(text)) {
+          } else if (result.rows.length === 0 && result.command !== 'SELECT' && SELECT_PATTERN.test(text)) {
             // This answers some other statement. Taking it for an empty result would sign people out.
             reject(new ConnectionLost(new Error('a SELECT was answered without rows')))
           } else resolve({ rows: result.rows, affectedRows: result.rowCount ?? 0 })
@@ -173,28 +181,28 @@ class PostgresConnection extends ServerConnection {
     )
   }
 
-  #place(text: string): string {
-    return SELECT.test(text) ? this.#prefix + text : text
+  #addRoutingHint(text: string): string {
+    return SELECT_PATTERN.test(text) ? this.#prefix + text : text
   }
 
-  #nameOf(text: string): NamedText {
-    const known = this.#named.get(text)
-    if (known) return known
-    const placed = this.#place(text)
-    const named = { name: nameOf(placed), text: placed }
-    this.#named.set(text, named)
+  #toNamedStatement(text: string): NamedStatement {
+    const cached = this.#namedStatements.get(text)
+    if (cached) return cached
+    const routedText = this.#addRoutingHint(text)
+    const named = { name: getStatementName(routedText), text: routedText }
+    this.#namedStatements.set(text, named)
     return named
   }
 
   async check(timeoutMs: number): Promise<void> {
-    await this.run(SIGN_OF_LIFE, [], timeoutMs)
+    await this.run(PING_QUERY, [], timeoutMs)
   }
 
   /**
    * Asks the node for its name: `cluster_name` if set, otherwise its address. The query has no function that pgpool keeps on the
    * primary, so it reaches the node that this connection's reads do.
    */
-  async describe(timeoutMs: number): Promise<NodeInfo> {
+  async fetchNodeInfo(timeoutMs: number): Promise<DbNodeInfo> {
     const { rows } = await this.run(
       `select current_setting('cluster_name'), host(inet_server_addr()), current_setting('in_hot_standby', true), current_setting('server_version'), current_setting('client_encoding')`,
       [],
@@ -204,13 +212,13 @@ class PostgresConnection extends ServerConnection {
     if (encoding !== 'UTF8') {
       throw new NoConnection('connect', `the connection does not speak UTF8, which would garble text: ${encoding}`)
     }
-    refuseOld('PostgreSQL', String(version))
+    assertSupportedServerVersion('PostgreSQL', String(version))
     this.node = String(name || address || this.node)
     this.role = inRecovery === 'on' ? 'standby' : 'primary'
     return { node: this.node, role: this.role, version: String(version), clusterSize: 1 }
   }
 
-  protected cut(): void {
+  protected destroySocket(): void {
     this.#client.connection.stream.destroy()
   }
 }

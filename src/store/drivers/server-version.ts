@@ -1,19 +1,19 @@
 import coerce from 'semver/functions/coerce.js'
-import { isAtLeast } from '../../shared/release.ts'
+import { isReleaseAtLeast } from '../../shared/release.ts'
 import { NoConnection } from '../pool/errors.ts'
 
 /**
  * MariaDB 10.5 is the first with `insert … returning`, which web servers of release 0.2.0 use on the same database; PostgreSQL 14
  * the first with a setting that tells a standby from a primary.
  */
-const OLDEST = { MariaDB: '10.5.0', PostgreSQL: '14.0.0' }
+const MIN_VERSIONS = { MariaDB: '10.5.0', PostgreSQL: '14.0.0' }
 
 /** @param version as the server tells it, with whatever it adds. @throws NoConnection when it is too old */
-export function refuseOld(product: keyof typeof OLDEST, version: string): void {
-  const oldest = OLDEST[product]
-  if (isAtLeast(String(coerce(version)), oldest)) return
+export function assertSupportedServerVersion(product: keyof typeof MIN_VERSIONS, version: string): void {
+  const minVersion = MIN_VERSIONS[product]
+  if (isReleaseAtLeast(String(coerce(version)), minVersion)) return
   throw new NoConnection(
     'connect',
-    `the server is ${product} ${version}, expects ${product} ${oldest.replace(/(?:\.0)+$/, '')} or newer`
+    `the server is ${product} ${version}, expects ${product} ${minVersion.replace(/(?:\.0)+$/, '')} or newer`
   )
 }

@@ -2,26 +2,26 @@ import { mkdirSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { DatabaseSync, type StatementSyncInstance } from '@photostructure/sqlite'
 import { ConfigError } from '../../shared/errors.ts'
-import type { Answer } from '../connection.ts'
+import type { QueryResult } from '../connection.ts'
 import type { QueryContext } from '../query-context.ts'
-import { networkDriveOf } from './network-drive.ts'
-import { isNoRoom, named } from './sqlite-errors.ts'
-import { assertWritable, isReadOnly, makePrivate } from './sqlite-file.ts'
+import { findNetworkFileSystem } from './network-drive.ts'
+import { attachSqliteErrorCode, isStorageFullError } from './sqlite-errors.ts'
+import { areDatabaseFilesReadOnly, assertDatabaseFilesWritable, ensurePrivateDatabaseFile } from './sqlite-file.ts'
 
 /** The one node there is, in headers and pages. */
-export const NODE = 'embedded'
+export const SQLITE_NODE_NAME = 'embedded'
 
 /** Longest a statement blocks this process for another's write; past that the unit is run again. */
-const BUSY_MS = 100
+const BUSY_TIMEOUT_MS = 100
 
-export type SqliteConnection = ReturnType<typeof connect>
+export type SqliteConnection = ReturnType<typeof connectSqlite>
 
 /** @throws ConfigError when the folder or file cannot be used */
-export function connect(file: string, busyMs = BUSY_MS) {
+export function connectSqlite(file: string, busyMs = BUSY_TIMEOUT_MS) {
   const database = open(file, busyMs)
   const statements = new Map<string, StatementSyncInstance>()
 
-  const prepared = (text: string) => {
+  const prepareCached = (text: string) => {
     let statement = statements.get(text)
     if (!statement) {
       statement = database.prepare(text)
@@ -31,18 +31,18 @@ export function connect(file: string, busyMs = BUSY_MS) {
   }
 
   return {
-    run(context: QueryContext | undefined, text: string, params: unknown[], isSelect: boolean): Answer {
+    run(context: QueryContext | undefined, text: string, params: unknown[], isSelect: boolean): QueryResult {
       const start = performance.now()
       try {
-        const statement = prepared(text)
-        if (isSelect) return { rows: rowsOf(statement, params, WRITES.test(text)), affectedRows: 0 }
+        const statement = prepareCached(text)
+        if (isSelect) return { rows: readRows(statement, params, INSERT_PATTERN.test(text)), affectedRows: 0 }
         return { rows: [], affectedRows: Number(statement.run(...params).changes) }
       } catch (error) {
-        throw named(error)
+        throw attachSqliteErrorCode(error)
       } finally {
         if (context) {
           context.roundTrips++
-          context.node = NODE
+          context.node = SQLITE_NODE_NAME
           context.databaseMs += performance.now() - start
         }
       }
@@ -51,7 +51,7 @@ export function connect(file: string, busyMs = BUSY_MS) {
       try {
         database.exec(text)
       } catch (error) {
-        throw named(error)
+        throw attachSqliteErrorCode(error)
       }
     },
     rollBack() {
@@ -65,7 +65,7 @@ export function connect(file: string, busyMs = BUSY_MS) {
       try {
         this.exec('pragma wal_checkpoint(truncate)')
       } catch (error) {
-        if (!isNoRoom(error) && !isReadOnly(file)) throw error
+        if (!isStorageFullError(error) && !areDatabaseFilesReadOnly(file)) throw error
       }
     },
     close: () => database.close()
@@ -73,11 +73,11 @@ export function connect(file: string, busyMs = BUSY_MS) {
 }
 
 /** An `insert … returning`. It returns at most one row, and is only run in a transaction. */
-const WRITES = /^\s*insert\b/i
+const INSERT_PATTERN = /^\s*insert\b/i
 
 /** The driver's `all` throws without an error code, so a failed query is repeated with `get`, which gives one. */
-function rowsOf(statement: StatementSyncInstance, params: unknown[], writes: boolean): unknown[][] {
-  if (writes) {
+function readRows(statement: StatementSyncInstance, params: unknown[], isInsert: boolean): unknown[][] {
+  if (isInsert) {
     const row = statement.get(...params)
     return row === undefined ? [] : [row]
   }
@@ -93,14 +93,14 @@ function open(file: string, busyMs: number) {
   const folder = dirname(file)
   try {
     mkdirSync(folder, { recursive: true, mode: 0o700 })
-    const drive = networkDriveOf(folder)
-    if (drive !== undefined) {
+    const networkFileSystem = findNetworkFileSystem(folder)
+    if (networkFileSystem !== undefined) {
       throw new ConfigError([
-        `DATA_DIR: ${folder} is on a network drive (${drive}), where SQLite loses writes, expects a folder on a disk of this machine`
+        `DATA_DIR: ${folder} is on a network drive (${networkFileSystem}), where SQLite loses writes, expects a folder on a disk of this machine`
       ])
     }
-    makePrivate(file)
-    assertWritable(file)
+    ensurePrivateDatabaseFile(file)
+    assertDatabaseFilesWritable(file)
     const database = new DatabaseSync(file, { returnArrays: true, timeout: Math.max(5000, busyMs) })
     // These hold for a connection, not for the file, so each sets its own.
     database.exec('pragma journal_mode = wal')

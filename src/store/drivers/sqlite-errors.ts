@@ -1,8 +1,8 @@
 import type { UniqueKey } from '../dialect.ts'
-import { driverCode, driverField, type Verdict } from '../errors.ts'
+import { type ErrorClass, findDriverCode, readDriverErrorField } from '../errors.ts'
 
 /** Result codes by their numbers, as of https://sqlite.org/rescode.html. One that is not here has the name of its family. */
-const NAMES: Record<number, string> = {
+const RESULT_CODE_NAMES: Record<number, string> = {
   1: 'SQLITE_ERROR',
   3: 'SQLITE_PERM',
   5: 'SQLITE_BUSY',
@@ -22,33 +22,34 @@ const NAMES: Record<number, string> = {
 }
 
 /** Gives an error of the driver, which says only the number, SQLite's own name as its `code`: for verdicts, metrics and the log. */
-export function named(error: unknown): unknown {
+export function attachSqliteErrorCode(error: unknown): unknown {
   if (error instanceof Error && 'errcode' in error) {
     const number = Number(error.errcode)
-    Object.assign(error, { code: NAMES[number] ?? NAMES[number & 0xff] ?? `SQLITE_${number}` })
+    Object.assign(error, { code: RESULT_CODE_NAMES[number] ?? RESULT_CODE_NAMES[number & 0xff] ?? `SQLITE_${number}` })
   }
   return error
 }
 
 /** SQLite reports a quota or a limit on file size as an I/O error, not as SQLITE_FULL. */
-const NO_ROOM = new Set(['SQLITE_FULL', 'SQLITE_IOERR_WRITE', 'SQLITE_IOERR_SHMSIZE'])
-export const isNoRoom = (error: unknown): boolean => NO_ROOM.has(String(driverCode(error)))
+const STORAGE_FULL_CODES = new Set(['SQLITE_FULL', 'SQLITE_IOERR_WRITE', 'SQLITE_IOERR_SHMSIZE'])
+export const isStorageFullError = (error: unknown): boolean => STORAGE_FULL_CODES.has(String(findDriverCode(error)))
 /** These codes have many causes, so the file system is asked whether the files are read-only. */
-const FILE_TROUBLE = /^SQLITE_(?:IOERR|CANTOPEN|PERM)/
+const FILE_ERROR_PATTERN = /^SQLITE_(?:IOERR|CANTOPEN|PERM)/
 
 /** @param mayBeWritten asks the file system for the files of the database */
-export function sqliteVerdict(error: unknown, mayBeWritten: () => boolean = () => true): Verdict {
-  const code = String(driverCode(error))
-  if (code.startsWith('SQLITE_BUSY') || code.startsWith('SQLITE_LOCKED')) return 'again'
-  if (code.startsWith('SQLITE_READONLY') || (FILE_TROUBLE.test(code) && !mayBeWritten())) return 'readOnly'
-  if (isNoRoom(error)) return 'full'
-  return code === 'SQLITE_CONSTRAINT_PRIMARYKEY' || code === 'SQLITE_CONSTRAINT_UNIQUE' ? 'duplicate' : 'final'
+export function classifySqliteError(error: unknown, isWritable: () => boolean = () => true): ErrorClass {
+  const code = String(findDriverCode(error))
+  if (code.startsWith('SQLITE_BUSY') || code.startsWith('SQLITE_LOCKED')) return 'retryable'
+  if (code.startsWith('SQLITE_READONLY') || (FILE_ERROR_PATTERN.test(code) && !isWritable())) return 'readOnly'
+  if (isStorageFullError(error)) return 'full'
+  return code === 'SQLITE_CONSTRAINT_PRIMARYKEY' || code === 'SQLITE_CONSTRAINT_UNIQUE' ? 'duplicate' : 'permanent'
 }
 
-const UNIQUE: Record<UniqueKey, RegExp> = {
+const CONSTRAINT_PATTERNS: Record<UniqueKey, RegExp> = {
   // A table that was here before may keep its e-mails apart, too.
   email: /: clientes\.email(_key)?$/,
   change: /: changes\.account_id, changes\.change_key/
 }
 
-export const sqliteBroke = (error: unknown, key: UniqueKey): boolean => UNIQUE[key].test(driverField(error, 'message'))
+export const violatesSqliteKey = (error: unknown, key: UniqueKey): boolean =>
+  CONSTRAINT_PATTERNS[key].test(readDriverErrorField(error, 'message'))

@@ -2,18 +2,18 @@ import { sql } from 'drizzle-orm'
 import { SQLiteAsyncDialect, SQLitePreparedQuery } from 'drizzle-orm/sqlite-core'
 import { drizzle, type SqliteRemoteDatabase } from 'drizzle-orm/sqlite-proxy'
 import type { DatabaseLimits } from '../../config/config.ts'
-import type { EmbeddedDatabase } from '../../config/database-url.ts'
-import { surveySqlite } from '../adoption/inspect-sqlite.ts'
-import { passFailures, type Run, type SqlFlavor } from '../db.ts'
-import type { Dialect, RunStatement } from '../dialect.ts'
+import type { EmbeddedDatabaseConfig } from '../../config/database-url.ts'
+import { inspectSqliteSchema } from '../adoption/inspect-sqlite.ts'
+import { disableDrizzleErrorWrapping, type QueryRunner, type SqlFlavor } from '../db.ts'
+import type { Dialect, RawQueryRunner } from '../dialect.ts'
 import type { StoreEvents } from '../events.ts'
 import type { QueryContext } from '../query-context.ts'
-import { connect, NODE, type SqliteConnection } from './sqlite-connection.ts'
-import { sqliteBroke, sqliteVerdict } from './sqlite-errors.ts'
-import { isReadOnly } from './sqlite-file.ts'
+import { connectSqlite, SQLITE_NODE_NAME, type SqliteConnection } from './sqlite-connection.ts'
+import { classifySqliteError, violatesSqliteKey } from './sqlite-errors.ts'
+import { areDatabaseFilesReadOnly } from './sqlite-file.ts'
 
 interface SqliteOptions {
-  database: EmbeddedDatabase
+  database: EmbeddedDatabaseConfig
   limits: DatabaseLimits
   events: StoreEvents
 }
@@ -23,17 +23,17 @@ interface SqliteOptions {
  * other. Within this process writes go through one connection, one transaction at a time.
  * @throws ConfigError when the folder or file cannot be used
  */
-export function sqliteDialect(options: SqliteOptions): Dialect {
+export function createSqliteDialect(options: SqliteOptions): Dialect {
   const { file } = options.database
-  const reader = connect(file)
-  const writer = connect(file)
-  const turn = inTurn()
+  const reader = connectSqlite(file)
+  const writer = connectSqlite(file)
+  const enqueueWrite = createSerialQueue()
 
-  const transaction = <R>(context: QueryContext, unit: (run: Run) => Promise<R>): Promise<R> =>
-    turn(async () => {
+  const transaction = <R>(context: QueryContext, operation: (run: QueryRunner) => Promise<R>): Promise<R> =>
+    enqueueWrite(async () => {
       writer.exec('begin immediate')
       try {
-        const result = await unit(async (statement, params, isSelect) =>
+        const result = await operation(async (statement, params, isSelect) =>
           writer.run(context, statement, params, isSelect)
         )
         writer.exec('commit')
@@ -49,38 +49,38 @@ export function sqliteDialect(options: SqliteOptions): Dialect {
 
     async run(context, statement, params, isSelect) {
       if (isSelect) return reader.run(context, statement, params, true)
-      return turn(async () => writer.run(context, statement, params, false))
+      return enqueueWrite(async () => writer.run(context, statement, params, false))
     },
 
     transaction,
 
     flavor,
 
-    settle: async () => {},
+    awaitDurability: async () => {},
 
-    verdict: error => sqliteVerdict(error, () => !isReadOnly(file)),
-    broke: sqliteBroke,
+    classifyError: error => classifySqliteError(error, () => !areDatabaseFilesReadOnly(file)),
+    violatesKey: violatesSqliteKey,
 
     async ping(context) {
       reader.run(context, 'select 1', [], true)
-      return { node: NODE, role: 'primary' }
+      return { node: SQLITE_NODE_NAME, role: 'primary' }
     },
 
-    async nodeInfo() {
+    async fetchNodeInfo() {
       const { rows } = reader.run(undefined, 'select sqlite_version()', [], true)
-      return { node: NODE, role: 'primary', version: String(rows[0]?.[0]), clusterSize: 1 }
+      return { node: SQLITE_NODE_NAME, role: 'primary', version: String(rows[0]?.[0]), clusterSize: 1 }
     },
 
     migrator: {
       folder: 'sqlite',
-      survey: surveySqlite,
-      columnsOf: async (run, table) =>
+      inspectSchema: inspectSqliteSchema,
+      listColumns: async (run, table) =>
         (await run('select name from pragma_table_info(?)', [table])).map(([name]) => String(name)),
-      inspect: work => onConnection(file, connection => work(runOn(connection))),
-      exclusively: (_say, work) =>
-        onConnection(file, async connection => {
+      withConnection: work => withConnection(file, connection => work(createRawRunner(connection))),
+      withMigrationLock: (_report, work) =>
+        withConnection(file, async connection => {
           connection.exec('begin immediate')
-          const result = await work(runOn(connection))
+          const result = await work(createRawRunner(connection))
           connection.exec('commit')
           return result
         })
@@ -89,11 +89,11 @@ export function sqliteDialect(options: SqliteOptions): Dialect {
     findSlowNodes: async () => [],
     causalReads: { total: 0, ms: 0 },
     // A file does not fall silent.
-    silentMs: () => 0,
+    msSinceLastResponse: () => 0,
 
     gauges: () => ({ open: 2, idle: 2, waiting: 0, watching: 0 }),
     async close() {
-      await turn(async () => {})
+      await enqueueWrite(async () => {})
       reader.close()
       writer.checkpoint()
       writer.close()
@@ -101,8 +101,8 @@ export function sqliteDialect(options: SqliteOptions): Dialect {
   }
 }
 
-async function onConnection<R>(file: string, work: (connection: SqliteConnection) => Promise<R>): Promise<R> {
-  const connection = connect(file, 30_000)
+async function withConnection<R>(file: string, work: (connection: SqliteConnection) => Promise<R>): Promise<R> {
+  const connection = connectSqlite(file, 30_000)
   try {
     return await work(connection)
   } finally {
@@ -110,34 +110,34 @@ async function onConnection<R>(file: string, work: (connection: SqliteConnection
   }
 }
 
-const runOn =
-  (connection: SqliteConnection): RunStatement =>
+const createRawRunner =
+  (connection: SqliteConnection): RawQueryRunner =>
   async (statement, params = []) =>
     connection.run(undefined, statement, params, /^\s*select\b/i.test(statement)).rows
 
-passFailures(SQLitePreparedQuery)
+disableDrizzleErrorWrapping(SQLitePreparedQuery)
 const dialect = new SQLiteAsyncDialect()
 
 const flavor: SqlFlavor<SqliteRemoteDatabase> = {
-  builderOver: run => drizzle((sql, params, method) => run(sql, params, method !== 'run')),
-  insertNew: (db, into, row) => db.insert(into).values(row).onConflictDoNothing(),
-  insertReturningId: async (db, into, row) => {
-    const [added] = (await db.insert(into).values(row).returning()) as { id: number }[]
-    return added?.id
+  createBuilder: run => drizzle((sql, params, method) => run(sql, params, method !== 'run')),
+  insertIfAbsent: (db, table, row) => db.insert(table).values(row).onConflictDoNothing(),
+  insertReturningId: async (db, table, row) => {
+    const [inserted] = (await db.insert(table).values(row).returning()) as { id: number }[]
+    return inserted?.id
   },
-  deleteSome: (db, from, condition, limit) =>
-    db.delete(from).where(sql`rowid in (select rowid from ${from} where ${condition} limit ${limit})`),
+  deleteWithLimit: (db, table, condition, limit) =>
+    db.delete(table).where(sql`rowid in (select rowid from ${table} where ${condition} limit ${limit})`),
   // Its transactions run one after the other.
   forUpdate: select => select,
   toQuery: query => dialect.sqlToQuery(query)
 }
 
 /** A function that runs what it is given one after the other. */
-function inTurn() {
+function createSerialQueue() {
   let last: Promise<unknown> = Promise.resolve()
   return <R>(work: () => Promise<R>): Promise<R> => {
-    const mine = last.then(work, work)
-    last = mine.catch(() => {})
-    return mine
+    const result = last.then(work, work)
+    last = result.catch(() => {})
+    return result
   }
 }

@@ -1,11 +1,11 @@
 import { checkServerIdentity } from 'node:tls'
-import { readTlsFiles, type Tls } from '../../config/database-tls.ts'
-import type { ServerDatabase } from '../../config/database-url.ts'
-import { rootError } from '../errors.ts'
+import { type DatabaseTlsConfig, readTlsFiles } from '../../config/database-tls.ts'
+import type { ServerDatabaseConfig } from '../../config/database-url.ts'
+import { getRootCause } from '../errors.ts'
 import { NoConnection } from '../pool/errors.ts'
 
 /** Options of either driver. The files are read for each connection, as certificates are renewed. @throws NoConnection */
-export function tlsOptions(tls: Tls) {
+export function buildTlsOptions(tls: DatabaseTlsConfig) {
   try {
     return {
       ...readTlsFiles(tls),
@@ -20,17 +20,17 @@ export function tlsOptions(tls: Tls) {
 }
 
 /** Neither driver has an error code for this. */
-const NO_TLS = /server does not support (?:SSL|secure) connection/i
+const NO_TLS_PATTERN = /server does not support (?:SSL|secure) connection/i
 
 /** What `open` opens; where TLS is optional and the server has none, without it. */
 export async function withOptionalTls<C>(
-  database: ServerDatabase,
-  open: (database: ServerDatabase) => Promise<C>
+  database: ServerDatabaseConfig,
+  open: (database: ServerDatabaseConfig) => Promise<C>
 ): Promise<C> {
   try {
     return await open(database)
   } catch (error) {
-    if (!database.tls?.isOptional || !NO_TLS.test(String(rootError(error)))) throw error
+    if (!database.tls?.isOptional || !NO_TLS_PATTERN.test(String(getRootCause(error)))) throw error
     return open({ ...database, tls: undefined })
   }
 }

@@ -1,71 +1,80 @@
-import { isAtLeast, release } from '../../shared/release.ts'
+import { isReleaseAtLeast, RELEASE_VERSION } from '../../shared/release.ts'
 import type { Db } from '../db-session.ts'
 import type { Dialect } from '../dialect.ts'
-import { isMissing } from '../errors.ts'
+import { isMissingSchemaObject } from '../errors.ts'
 import { migrations } from '../tables.ts'
-import { knownMigrations, type Migration } from './files.ts'
+import { loadMigrations, type Migration } from './files.ts'
 
-export type Applied = Pick<Migration, 'version' | 'name' | 'serves'>
+export type AppliedMigration = Pick<Migration, 'version' | 'name' | 'serves'>
 
 /** A schema as one release sees it. Several releases can serve on one: each migration says which. */
-export interface SchemaVersion {
+export interface SchemaStatus {
   /** 0: never migrated. */
   found: number
   known: number
   /** Why this release cannot serve on it, and what to do; undefined when it can. */
   problem: string | undefined
   /** The contract migrations that are not applied yet. */
-  uncontracted: string[]
+  pendingContracts: string[]
 }
 
-export function judgeSchema(known: readonly Migration[], applied: readonly Applied[], own = release): SchemaVersion {
+export function evaluateSchemaStatus(
+  known: readonly Migration[],
+  applied: readonly AppliedMigration[],
+  ownRelease = RELEASE_VERSION
+): SchemaStatus {
   const pending = known.filter(({ version }) => applied.every(other => other.version !== version))
   const missing = pending.filter(({ kind }) => kind === 'expand').map(({ name }) => name)
-  const found = newestOf(applied)
+  const found = getLatestVersion(applied)
   return {
     found,
-    known: newestOf(known),
+    known: getLatestVersion(known),
     problem:
-      leftBehind(known, applied, own) ??
+      explainSchemaTooNew(known, applied, ownRelease) ??
       (missing.length > 0
-        ? `the schema is at version ${found}, and this release (${own}) needs ${missing.join(', ')}: run carrinho migrate`
+        ? `the schema is at version ${found}, and this release (${ownRelease}) needs ${missing.join(', ')}: run carrinho migrate`
         : undefined),
-    uncontracted: pending.filter(({ kind }) => kind === 'contract').map(({ name }) => name)
+    pendingContracts: pending.filter(({ kind }) => kind === 'contract').map(({ name }) => name)
   }
 }
 
 /** Why this release is too old for the schema; undefined if every newer migration allows it. */
-export function leftBehind(
+export function explainSchemaTooNew(
   known: readonly Migration[],
-  applied: readonly Applied[],
-  own = release
+  applied: readonly AppliedMigration[],
+  ownRelease = RELEASE_VERSION
 ): string | undefined {
-  const step = findNewer(known, applied).find(({ serves }) => serves === null || !isAtLeast(own, serves))
-  if (!step) return undefined
-  const serves = step.serves === null ? 'no older release' : `releases from ${step.serves} on`
-  return `the schema is at version ${newestOf(applied)}, and ${step.name} serves ${serves}: use a newer carrinho than ${own}`
+  const blocking = findUnknownMigrations(known, applied).find(
+    ({ serves }) => serves === null || !isReleaseAtLeast(ownRelease, serves)
+  )
+  if (!blocking) return undefined
+  const serves = blocking.serves === null ? 'no older release' : `releases from ${blocking.serves} on`
+  return `the schema is at version ${getLatestVersion(applied)}, and ${blocking.name} serves ${serves}: use a newer carrinho than ${ownRelease}`
 }
 
 /** What another release applied, and this one does not know. */
-export const findNewer = (known: readonly Migration[], applied: readonly Applied[]): Applied[] =>
-  applied.filter(({ version }) => known.every(other => other.version !== version))
+export const findUnknownMigrations = (
+  known: readonly Migration[],
+  applied: readonly AppliedMigration[]
+): AppliedMigration[] => applied.filter(({ version }) => known.every(other => other.version !== version))
 
-const newestOf = (steps: readonly Applied[]) => Math.max(0, ...steps.map(({ version }) => version))
+const getLatestVersion = (migrationList: readonly AppliedMigration[]) =>
+  Math.max(0, ...migrationList.map(({ version }) => version))
 
 /** The schema in the database, as this release sees it. */
-export function schemaReader(dialect: Dialect): (db: Db) => Promise<SchemaVersion> {
-  const known = knownMigrations(dialect.migrator.folder)
+export function createSchemaStatusReader(dialect: Dialect): (db: Db) => Promise<SchemaStatus> {
+  const known = loadMigrations(dialect.migrator.folder)
   const { version, name, serves } = migrations
   /** @throws the database's error, unless it is about a missing table or column */
-  const readApplied = async (db: Db): Promise<Applied[]> => {
+  const readApplied = async (db: Db): Promise<AppliedMigration[]> => {
     try {
       return await db.select({ version, name, serves }).from(migrations)
     } catch (error) {
-      if (isMissing('table', error)) return []
-      if (!isMissing('column', error)) throw error
+      if (isMissingSchemaObject('table', error)) return []
+      if (!isMissingSchemaObject('column', error)) throw error
     }
     // The oldest schemas have no column `serves`.
     return (await db.select({ version, name }).from(migrations)).map(row => ({ ...row, serves: null }))
   }
-  return async db => judgeSchema(known, await readApplied(db))
+  return async db => evaluateSchemaStatus(known, await readApplied(db))
 }

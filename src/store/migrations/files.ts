@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { isRelease, releaseFile } from '../../shared/release.ts'
+import { isValidReleaseVersion, resolveReleasePath } from '../../shared/release.ts'
 
-const MIGRATIONS = releaseFile('migrations')
+const MIGRATIONS_DIR = resolveReleasePath('migrations')
 
 export interface Migration {
   version: number
@@ -19,18 +19,18 @@ export interface Migration {
  * may hold the lines `-- contract` and `-- serves: 0.2.0`.
  * @throws Error for a file that says it wrongly
  */
-export function knownMigrations(folder: string): Migration[] {
-  return readdirSync(join(MIGRATIONS, folder))
+export function loadMigrations(folder: string): Migration[] {
+  return readdirSync(join(MIGRATIONS_DIR, folder))
     .filter(file => file.endsWith('.sql'))
     .sort()
-    .map(file => readMigration(file, readFileSync(join(MIGRATIONS, folder, file), 'utf8')))
+    .map(file => parseMigration(file, readFileSync(join(MIGRATIONS_DIR, folder, file), 'utf8')))
 }
 
-export function readMigration(file: string, text: string): Migration {
+export function parseMigration(file: string, text: string): Migration {
   const header = /^(?:--.*\r?\n)*/.exec(text)?.[0] ?? ''
   const kind = /^-- (expand|contract)[ \t]*$/m.exec(header)?.[1] === 'contract' ? 'contract' : 'expand'
   const serves = /^-- serves: (\S+)[ \t]*$/m.exec(header)?.[1] ?? null
-  if (serves === null ? /^--\s*serves\b/im.test(header) : !isRelease(serves)) {
+  if (serves === null ? /^--\s*serves\b/im.test(header) : !isValidReleaseVersion(serves)) {
     throw new Error(`${file}: expects "-- serves: " and a release, as in 0.2.0`)
   }
   if (kind === 'contract' && serves === null) {

@@ -1,21 +1,21 @@
 import type { Clock, Timer } from './clock.ts'
 import { StatementTimeout } from './errors.ts'
-import type { Connection } from './types.ts'
+import type { PoolConnection } from './types.ts'
 
-interface NodeWatchOptions<C extends Connection> {
+interface NodeMonitorOptions<C extends PoolConnection> {
   clock: Clock
-  everyMs: number
-  silentMs: number
+  intervalMs: number
+  timeoutMs: number
   /** Takes an idle connection to a wanted node out of the pool, for the watch to keep. */
-  lend(isWanted: (node: string) => boolean): C | undefined
+  takeIdleConnection(matchesNode: (node: string) => boolean): C | undefined
   /** The clock's time at which the node last answered on another connection. */
-  heardAt(node: string): number
+  getLastResponseAt(node: string): number
   /** The node gave a sign of life. */
-  heard(): void
+  onHeartbeat(): void
   /** The watch's own connection to the node broke. */
-  lost(node: string): void
+  onConnectionLost(node: string): void
   /** The node no longer answers, on any connection. */
-  silent(node: string): void
+  onUnresponsive(node: string): void
 }
 
 /**
@@ -23,13 +23,13 @@ interface NodeWatchOptions<C extends Connection> {
  * told from one that takes its time: behind a balancer a new connection leads anywhere, and on a busy connection nothing can
  * be asked. A node is silent when the question got no answer and no other connection to it has had one lately either.
  */
-export class NodeWatch<C extends Connection> {
-  readonly #options: NodeWatchOptions<C>
+export class NodeMonitor<C extends PoolConnection> {
+  readonly #options: NodeMonitorOptions<C>
   readonly #connections = new Map<string, C>()
-  readonly #asked = new Set<string>()
+  readonly #pendingPings = new Set<string>()
   #timer: Timer | undefined
 
-  constructor(options: NodeWatchOptions<C>) {
+  constructor(options: NodeMonitorOptions<C>) {
     this.#options = options
   }
 
@@ -39,15 +39,15 @@ export class NodeWatch<C extends Connection> {
   }
 
   start(): void {
-    this.#timer ??= this.#plan()
+    this.#timer ??= this.#schedule()
   }
 
-  #plan(): Timer {
-    const { clock, everyMs } = this.#options
+  #schedule(): Timer {
+    const { clock, intervalMs } = this.#options
     return clock
-      .after(everyMs, () => {
-        this.#timer = this.#plan()
-        this.#beat()
+      .after(intervalMs, () => {
+        this.#timer = this.#schedule()
+        this.#pingAll()
       })
       .unref()
   }
@@ -58,28 +58,34 @@ export class NodeWatch<C extends Connection> {
     this.#connections.clear()
   }
 
-  #beat(): void {
-    const isUnwatched = (node: string) => !this.#connections.has(node)
-    for (let connection = this.#options.lend(isUnwatched); connection; connection = this.#options.lend(isUnwatched)) {
+  #pingAll(): void {
+    const isUnmonitored = (node: string) => !this.#connections.has(node)
+    for (
+      let connection = this.#options.takeIdleConnection(isUnmonitored);
+      connection;
+      connection = this.#options.takeIdleConnection(isUnmonitored)
+    ) {
       this.#connections.set(connection.node, connection)
     }
-    for (const [node, connection] of this.#connections) if (!this.#asked.has(node)) void this.#ask(node, connection)
+    for (const [node, connection] of this.#connections)
+      if (!this.#pendingPings.has(node)) void this.#ping(node, connection)
   }
 
-  async #ask(node: string, connection: C): Promise<void> {
-    const { clock, silentMs, heardAt, heard, lost, silent } = this.#options
-    this.#asked.add(node)
+  async #ping(node: string, connection: C): Promise<void> {
+    const { clock, timeoutMs, getLastResponseAt, onHeartbeat, onConnectionLost, onUnresponsive } = this.#options
+    this.#pendingPings.add(node)
     try {
-      await connection.check(silentMs)
-      heard()
+      await connection.check(timeoutMs)
+      onHeartbeat()
     } catch (error) {
       if (this.#connections.get(node) !== connection) return // stopped meanwhile
       this.#connections.delete(node)
       connection.destroy()
-      lost(node)
-      if (error instanceof StatementTimeout && clock.now() - heardAt(node) > silentMs / 2) silent(node)
+      onConnectionLost(node)
+      if (error instanceof StatementTimeout && clock.now() - getLastResponseAt(node) > timeoutMs / 2)
+        onUnresponsive(node)
     } finally {
-      this.#asked.delete(node)
+      this.#pendingPings.delete(node)
     }
   }
 }

@@ -1,45 +1,45 @@
 import type { Clock, Timer } from './clock.ts'
-import type { Connection } from './types.ts'
+import type { PoolConnection } from './types.ts'
 
-interface OpenerOptions<C extends Connection> {
+interface ConnectionOpenerOptions<C extends PoolConnection> {
   clock: Clock
   connect(): Promise<C>
   /** After so long another connection is asked for beside one that is still to come: it may lead to another node. */
   lateAfterMs: number
   /** Callers that wait for a connection now. */
-  wanted(): number
+  countWaiters(): number
   /** The pool has fewer than it keeps open for itself. */
-  isShort(): boolean
+  isBelowMinimum(): boolean
   /** The pool may hold one more than it has and will get. */
-  hasRoom(): boolean
-  opened(connection: C): void
+  hasCapacity(): boolean
+  onOpened(connection: C): void
   /** `stillToCome` others are being opened. */
-  refused(error: unknown, stillToCome: number): void
+  onFailed(error: unknown, pendingCount: number): void
 }
 
-const FIRST_PAUSE_MS = 20
-const LONGEST_PAUSE_MS = 250
+const INITIAL_BACKOFF_MS = 20
+const MAX_BACKOFF_MS = 250
 const LATE_FACTOR = 5
-const FIRST_LATE_AFTER = 4
+const INITIAL_LATE_FACTOR = 4
 
 /**
  * Decides when a pool opens connections: one for each waiting caller as far as there is room, and those that it always keeps. While
  * connections are late or refused it opens one at a time, and only for callers. After refusals it also backs off, so as not to swamp a
  * database that is starting, or a pgpool that forks for each connection.
  */
-export class Opener<C extends Connection> {
-  readonly #options: OpenerOptions<C>
+export class ConnectionOpener<C extends PoolConnection> {
+  readonly #options: ConnectionOpenerOptions<C>
   /** How many connections are being opened. A late one moves from this count to `#late`. */
   #opening = 0
   readonly #late = new Set<object>()
   /** Connections in a row that could not be had, and the time until the next is tried. */
-  #refusals = 0
-  #pause: Timer | undefined
+  #consecutiveFailures = 0
+  #backoffTimer: Timer | undefined
   /** What opening a connection takes, as a sliding mean. */
-  #usualMs: number | undefined
+  #averageConnectMs: number | undefined
   #stopped = false
 
-  constructor(options: OpenerOptions<C>) {
+  constructor(options: ConnectionOpenerOptions<C>) {
     this.#options = options
   }
 
@@ -50,25 +50,25 @@ export class Opener<C extends Connection> {
 
   /** Call it when a caller begins to wait, and when a connection was lost. */
   openAsNeeded(): void {
-    if (this.#pause !== undefined) return
-    const { wanted, isShort, hasRoom } = this.#options
-    const isTrouble = this.#late.size > 0 || this.#refusals > 0
-    const count = isTrouble ? Math.min(1, wanted()) : wanted()
-    while (!this.#stopped && hasRoom() && (this.#opening < count || (!isTrouble && isShort()))) this.#open()
+    if (this.#backoffTimer !== undefined) return
+    const { countWaiters, isBelowMinimum, hasCapacity } = this.#options
+    const isDegraded = this.#late.size > 0 || this.#consecutiveFailures > 0
+    const count = isDegraded ? Math.min(1, countWaiters()) : countWaiters()
+    while (!this.#stopped && hasCapacity() && (this.#opening < count || (!isDegraded && isBelowMinimum()))) this.#open()
   }
 
   /** Opens no more. What is on its way still arrives. */
   stop(): void {
     this.#stopped = true
-    this.#pause?.cancel()
+    this.#backoffTimer?.cancel()
   }
 
   #open(): void {
     const attempt = {}
-    let counts = true
+    let isCounted = true
     const settle = () => {
-      if (counts) this.#opening--
-      counts = false
+      if (isCounted) this.#opening--
+      isCounted = false
       this.#late.delete(attempt)
       timer.cancel()
     }
@@ -85,20 +85,21 @@ export class Opener<C extends Connection> {
     connect().then(
       connection => {
         settle()
-        const tookMs = clock.now() - startedAt
-        this.#usualMs = this.#usualMs === undefined ? tookMs : 0.8 * this.#usualMs + 0.2 * tookMs
+        const elapsedMs = clock.now() - startedAt
+        this.#averageConnectMs =
+          this.#averageConnectMs === undefined ? elapsedMs : 0.8 * this.#averageConnectMs + 0.2 * elapsedMs
         // The way is open again: those that are late need not hold anybody up.
         this.#late.clear()
-        this.#refusals = 0
-        this.#pause?.cancel()
-        this.#pause = undefined
-        this.#options.opened(connection)
+        this.#consecutiveFailures = 0
+        this.#backoffTimer?.cancel()
+        this.#backoffTimer = undefined
+        this.#options.onOpened(connection)
         this.openAsNeeded()
       },
       error => {
         settle()
         this.#backOff()
-        this.#options.refused(error, this.#opening + this.#late.size)
+        this.#options.onFailed(error, this.#opening + this.#late.size)
         this.openAsNeeded()
       }
     )
@@ -106,12 +107,12 @@ export class Opener<C extends Connection> {
 
   /** After a connection was refused, the next is tried a little later. */
   #backOff(): void {
-    this.#refusals++
-    const pauseMs = Math.min(LONGEST_PAUSE_MS, FIRST_PAUSE_MS * 2 ** (this.#refusals - 1))
-    this.#pause?.cancel()
-    this.#pause = this.#options.clock
-      .after(pauseMs * (0.75 + Math.random() / 2), () => {
-        this.#pause = undefined
+    this.#consecutiveFailures++
+    const backoffMs = Math.min(MAX_BACKOFF_MS, INITIAL_BACKOFF_MS * 2 ** (this.#consecutiveFailures - 1))
+    this.#backoffTimer?.cancel()
+    this.#backoffTimer = this.#options.clock
+      .after(backoffMs * (0.75 + Math.random() / 2), () => {
+        this.#backoffTimer = undefined
         this.openAsNeeded()
       })
       .unref()
@@ -123,8 +124,8 @@ export class Opener<C extends Connection> {
    */
   #lateAfterMs(): number {
     const { lateAfterMs } = this.#options
-    return this.#usualMs === undefined
-      ? FIRST_LATE_AFTER * lateAfterMs
-      : Math.max(lateAfterMs, LATE_FACTOR * this.#usualMs)
+    return this.#averageConnectMs === undefined
+      ? INITIAL_LATE_FACTOR * lateAfterMs
+      : Math.max(lateAfterMs, LATE_FACTOR * this.#averageConnectMs)
   }
 }

@@ -1,5 +1,5 @@
 /** One connection to a database node, as the pool sees it. */
-export interface Connection {
+export interface PoolConnection {
   /** The node at the other end, as it names itself. */
   readonly node: string
   /** Asks for a sign of life. @throws StatementTimeout after `timeoutMs`, else the driver's error; it is then destroyed */
@@ -13,7 +13,7 @@ export interface Connection {
 }
 
 /** The request or job that wants a connection. The pool only passes it on to its events. */
-export interface Asker {
+export interface AcquireOrigin {
   readonly requestId: string | undefined
   readonly job: string | undefined
 }
@@ -21,11 +21,11 @@ export interface Asker {
 export interface PoolEvents {
   connectionOpened(node: string): void
   /** `asker` is undefined for what the pool found out by itself. */
-  connectionDiscarded(reason: string, node: string, asker: Asker | undefined): void
+  connectionDiscarded(reason: string, node: string, origin: AcquireOrigin | undefined): void
   /** A connection was asked for a sign of life before it was handed out. */
   connectionChecked(result: 'ok' | 'failed'): void
   /** A node stopped answering; every connection to it was given up. */
-  nodeSilent(node: string): void
+  nodeUnresponsive(node: string): void
 }
 
 export interface PoolGauges {

@@ -1,19 +1,19 @@
-import type { Clock } from '../clock.ts'
+import type { VirtualClock } from '../clock.ts'
 import { createRequest, type HttpRequest } from '../http.ts'
 import type { Random } from '../random.ts'
-import { Locks } from './locks.ts'
-import { Network, type NetworkMode, type Server } from './network.ts'
+import { FakeLockManager } from './locks.ts'
+import { Network, type NetworkMode, type SimulatedServer } from './network.ts'
 import { Page, type PageHost } from './page.ts'
 import type { Realm } from './realm.ts'
-import { Storage } from './storage.ts'
+import { DeviceStorage } from './storage.ts'
 import { ServiceWorkerHost } from './worker.ts'
 
 export interface DeviceOptions {
   name: string
   /** Without HTTPS there is no service worker, cache or lock. */
   hasHttps: boolean
-  clock: Clock
-  server: Server
+  clock: VirtualClock
+  server: SimulatedServer
   random(): Random
   writeCount(): number
   reportError(error: unknown): void
@@ -74,10 +74,10 @@ export class Tab {
 /** A phone with a browser. One of its tabs is visible. */
 export class Device implements PageHost {
   readonly options: DeviceOptions
-  readonly clock: Clock
+  readonly clock: VirtualClock
   readonly network: Network
-  readonly storage = new Storage()
-  readonly locks: Locks | undefined
+  readonly storage = new DeviceStorage()
+  readonly locks: FakeLockManager | undefined
   readonly worker: ServiceWorkerHost | undefined
   readonly realms = new Set<Realm>()
   readonly tabs: [Tab, Tab] = [new Tab(this), new Tab(this)]
@@ -95,7 +95,7 @@ export class Device implements PageHost {
     this.network = new Network(options.clock, options.random, options.server)
     this.network.onClearSiteData = () => this.storage.clear()
     if (!options.hasHttps) return
-    this.locks = new Locks()
+    this.locks = new FakeLockManager()
     this.worker = new ServiceWorkerHost(this, this.network)
     this.worker.onClaim = () => {
       for (const page of this.pages) page.claim()

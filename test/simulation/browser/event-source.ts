@@ -3,17 +3,17 @@ import type { Network } from './network.ts'
 import type { Realm } from './realm.ts'
 
 /** The real stream sends a heartbeat this often. */
-const INTERVAL_MS = 3_000
-export const CLOSED = 2
+const HEARTBEAT_INTERVAL_MS = 3_000
+export const EVENT_SOURCE_CLOSED = 2
 
 /**
  * Stands in for the stream `/eventos`, whose server side runs on real timers. It sends the same events, from the JSON form of
  * that route, which it requests whenever `writeCount` has changed.
  */
-export class EventStream extends EventTarget {
+export class FakeEventSource extends EventTarget {
   readyState = 0
   private versions?: Map<number, number>
-  private seenWrites = -1
+  private lastWriteCount = -1
   private readonly realm: Realm
   private readonly network: Network
   private readonly writeCount: () => number
@@ -27,23 +27,23 @@ export class EventStream extends EventTarget {
   }
 
   close(): void {
-    this.readyState = CLOSED
+    this.readyState = EVENT_SOURCE_CLOSED
   }
 
   private async poll(): Promise<void> {
-    if (this.readyState === CLOSED) return
-    if (this.versions && this.network.mode === 'online' && this.seenWrites === this.writeCount())
+    if (this.readyState === EVENT_SOURCE_CLOSED) return
+    if (this.versions && this.network.mode === 'online' && this.lastWriteCount === this.writeCount())
       return this.keepAlive()
-    this.seenWrites = this.writeCount()
+    this.lastWriteCount = this.writeCount()
     const request = createRequest('/eventos', { headers: new Headers({ accept: 'application/json' }) })
     const response = await this.network.fetch(request).catch(() => undefined)
-    if (this.readyState === CLOSED || !this.realm.isAlive) return
+    if (this.readyState === EVENT_SOURCE_CLOSED || !this.realm.isAlive) return
     if (response?.ok && response.content.startsWith('{"lists"')) return this.emitChanges(response)
     // A browser reconnects after a network error, but not after a response that is no stream.
     if (response) this.close()
     this.versions = undefined
     this.dispatchEvent(new Event('error'))
-    this.realm.setTimeout(() => void this.poll(), INTERVAL_MS)
+    this.realm.setTimeout(() => void this.poll(), HEARTBEAT_INTERVAL_MS)
   }
 
   private emitChanges({ content }: HttpResponse): void {
@@ -58,10 +58,11 @@ export class EventStream extends EventTarget {
 
   private keepAlive(): void {
     this.emit('alive', 1)
-    this.realm.setTimeout(() => void this.poll(), INTERVAL_MS)
+    this.realm.setTimeout(() => void this.poll(), HEARTBEAT_INTERVAL_MS)
   }
 
   private emit(type: string, data: unknown): void {
-    if (this.readyState !== CLOSED) this.dispatchEvent(new MessageEvent(type, { data: JSON.stringify(data) }))
+    if (this.readyState !== EVENT_SOURCE_CLOSED)
+      this.dispatchEvent(new MessageEvent(type, { data: JSON.stringify(data) }))
   }
 }

@@ -1,4 +1,4 @@
-import type { Clock } from '../clock.ts'
+import type { VirtualClock } from '../clock.ts'
 import { CookieJar, createRequest, type HttpRequest, HttpResponse } from '../http.ts'
 import type { Random } from '../random.ts'
 
@@ -26,7 +26,7 @@ export const NETWORK_FAULTS = [
 ] as const
 export type NetworkMode = 'online' | (typeof NETWORK_FAULTS)[number]
 
-export interface Server {
+export interface SimulatedServer {
   /** `onDelivery` is called if the response reaches the device. */
   handle(request: HttpRequest, cookie: string): Promise<{ response: HttpResponse; onDelivery(): void }>
 }
@@ -36,11 +36,11 @@ export class Network {
   mode: NetworkMode = 'online'
   readonly cookies = new CookieJar()
   onClearSiteData = (): void => {}
-  private readonly clock: Clock
+  private readonly clock: VirtualClock
   private readonly random: () => Random
-  private readonly server: Server
+  private readonly server: SimulatedServer
 
-  constructor(clock: Clock, random: () => Random, server: Server) {
+  constructor(clock: VirtualClock, random: () => Random, server: SimulatedServer) {
     this.clock = clock
     this.random = random
     this.server = server

@@ -1,11 +1,11 @@
 import { type DOMWindow, JSDOM, VirtualConsole } from 'jsdom'
 import { createRequest, type HttpRequest, type HttpResponse, ORIGIN } from '../http.ts'
-import { CLOSED, EventStream } from './event-source.ts'
+import { EVENT_SOURCE_CLOSED, FakeEventSource } from './event-source.ts'
 import type { Network } from './network.ts'
-import { type Platform, Realm } from './realm.ts'
+import { type DevicePlatform, Realm } from './realm.ts'
 import type { ServiceWorkerHost } from './worker.ts'
 
-export interface PageHost extends Platform {
+export interface PageHost extends DevicePlatform {
   readonly network: Network
   /** Undefined on plain HTTP. */
   readonly worker: ServiceWorkerHost | undefined
@@ -93,14 +93,14 @@ export class Page {
   /** Adds what jsdom lacks: navigation, visibility, scrolling and event streams. */
   private addBrowserApis({ isControlled, isHidden, navigate }: PageOptions): void {
     const { window, realm, host, url } = this
-    const go = (target: string, options: Partial<HttpRequest> = {}) => {
+    const navigateTo = (target: string, options: Partial<HttpRequest> = {}) => {
       if (realm.isAlive) navigate(createRequest(new URL(target, url).href, options))
     }
     const readForm = (form: HTMLFormElement) => [...new window.FormData(form)] as [string, string][]
     Object.defineProperty(window.document, 'hidden', { get: isHidden })
     window.Element.prototype.scrollIntoView = () => {}
     window.HTMLFormElement.prototype.submit = function (this: HTMLFormElement) {
-      go(this.getAttribute('action') ?? '', { method: 'POST', body: new URLSearchParams(readForm(this)) })
+      navigateTo(this.getAttribute('action') ?? '', { method: 'POST', body: new URLSearchParams(readForm(this)) })
     }
     Object.assign(realm.globals.performance as object, {
       getEntriesByType: (type: string) =>
@@ -113,7 +113,7 @@ export class Page {
       addEventListener: window.addEventListener.bind(window),
       removeEventListener: window.removeEventListener.bind(window),
       scrollBy() {},
-      location: Object.assign(url, { assign: go, replace: go, reload: () => go(url.href) }),
+      location: Object.assign(url, { assign: navigateTo, replace: navigateTo, reload: () => navigateTo(url.href) }),
       history: {
         replaceState(_state: unknown, _title: string, target?: string) {
           if (target !== undefined) url.href = new URL(target, url).href
@@ -121,8 +121,8 @@ export class Page {
       },
       FormData: new Proxy(FormData, { construct: (_target, [form]) => (form ? readForm(form) : new FormData()) }),
       EventSource: new Proxy(Object, {
-        construct: () => new EventStream(realm, host.network, () => host.writeCount()),
-        get: (_target, name) => (name === 'CLOSED' ? CLOSED : undefined)
+        construct: () => new FakeEventSource(realm, host.network, () => host.writeCount()),
+        get: (_target, name) => (name === 'CLOSED' ? EVENT_SOURCE_CLOSED : undefined)
       })
     })
   }

@@ -1,17 +1,17 @@
 import { transformSync } from 'esbuild'
 import * as fake from 'fake-indexeddb'
-import type { Clock } from '../clock.ts'
+import type { VirtualClock } from '../clock.ts'
 import { createRequest, type HttpRequest, HttpResponse } from '../http.ts'
 import type { Random } from '../random.ts'
-import type { Locks } from './locks.ts'
-import type { Storage } from './storage.ts'
+import type { FakeLockManager } from './locks.ts'
+import type { DeviceStorage } from './storage.ts'
 
 /** What the tabs and the worker of one device share. */
-export interface Platform {
-  readonly clock: Clock
-  readonly storage: Storage
+export interface DevicePlatform {
+  readonly clock: VirtualClock
+  readonly storage: DeviceStorage
   /** Undefined on plain HTTP. */
-  readonly locks: Locks | undefined
+  readonly locks: FakeLockManager | undefined
   readonly realms: Set<Realm>
   random(): Random
   isOnline(): boolean
@@ -39,15 +39,15 @@ const indexedDbClasses = Object.fromEntries(Object.entries(fake).filter(([name])
 export class Realm {
   isAlive = true
   /** The random bytes that scripts drew, as hexadecimal. Each is an idempotency key. */
-  readonly drawnKeys: string[] = []
+  readonly generatedKeys: string[] = []
   readonly globals: Record<string, unknown>
-  private readonly platform: Platform
+  private readonly platform: DevicePlatform
   private readonly onKilled: () => void
   private readonly channels = new Set<EventTarget & { onmessage?: (event: Event) => void }>()
   private operationsLeft = Number.POSITIVE_INFINITY
 
   constructor(
-    platform: Platform,
+    platform: DevicePlatform,
     fetch: (request: HttpRequest) => Promise<HttpResponse>,
     onKilled: () => void,
     startedAt = platform.clock.now
@@ -69,7 +69,7 @@ export class Realm {
       Request: new Proxy(Object, { construct: (_target, [url, options]) => createRequest(url, options) }),
       BroadcastChannel: new Proxy(Object, { construct: () => this.openChannel() }),
       Math: Object.create(Math, { random: { value: () => platform.random().next() } }),
-      crypto: { getRandomValues: (array: Uint8Array) => this.drawKey(array) },
+      crypto: { getRandomValues: (array: Uint8Array) => this.generateKey(array) },
       performance: { now: () => clock.now - startedAt },
       setTimeout: (callback: () => void, delayMs = 0) => this.setTimeout(callback, delayMs),
       clearTimeout: (id?: number) => clock.cancel(id),
@@ -136,7 +136,7 @@ export class Realm {
   }
 
   /** Cancels `killAfter`. */
-  spare(): void {
+  cancelKill(): void {
     this.operationsLeft = Number.POSITIVE_INFINITY
   }
 
@@ -145,9 +145,9 @@ export class Realm {
     return this.isAlive
   }
 
-  private drawKey(array: Uint8Array): Uint8Array {
+  private generateKey(array: Uint8Array): Uint8Array {
     const bytes = this.platform.random().bytes(array.length)
-    this.drawnKeys.push(bytes.toString('hex'))
+    this.generatedKeys.push(bytes.toString('hex'))
     array.set(bytes)
     return array
   }

@@ -14,11 +14,11 @@ function abortSoon(transaction: Transaction, errorName: string): void {
   queueMicrotask(() => transaction._state !== 'finished' && transaction._abort(errorName))
 }
 
-const urlOf = (key: CacheKey): string => new URL(typeof key === 'string' ? key : key.url, ORIGIN).href
+const toUrl = (key: CacheKey): string => new URL(typeof key === 'string' ? key : key.url, ORIGIN).href
 const withoutQuery = (url: string): string => url.replace(/\?.*/, '')
 
 /** A device's IndexedDB and Cache Storage. */
-export class Storage {
+export class DeviceStorage {
   mode: StorageMode = 'working'
   /** When a record with this `key` was first committed. */
   readonly storedAt = new Map<string, number>()
@@ -81,7 +81,7 @@ export class Storage {
     }
     const find = (cache: Map<string, HttpResponse>, key: CacheKey, { ignoreSearch = false } = {}) =>
       [...cache.keys()].filter(url =>
-        ignoreSearch ? withoutQuery(url) === withoutQuery(urlOf(key)) : url === urlOf(key)
+        ignoreSearch ? withoutQuery(url) === withoutQuery(toUrl(key)) : url === toUrl(key)
       )
 
     const open = (name: string) => {
@@ -89,14 +89,14 @@ export class Storage {
       this.caches.set(name, cache)
       return {
         keys: () => run(() => Array.from(cache.keys(), url => ({ url }))),
-        match: (key: CacheKey) => run(() => cache.get(urlOf(key))),
+        match: (key: CacheKey) => run(() => cache.get(toUrl(key))),
         delete: (key: CacheKey, options?: CacheQueryOptions) =>
           run(() => find(cache, key, options).filter(url => cache.delete(url)).length > 0),
         put: (key: CacheKey, response: HttpResponse) =>
           run(() => {
             if (this.mode === 'full') throw new DOMException('The storage is full', 'QuotaExceededError')
-            cache.delete(urlOf(key))
-            cache.set(urlOf(key), response)
+            cache.delete(toUrl(key))
+            cache.set(toUrl(key), response)
           })
       }
     }
@@ -104,7 +104,7 @@ export class Storage {
       open: (name: string) => run(() => open(name)),
       keys: () => run(() => [...this.caches.keys()]),
       delete: (name: string) => run(() => this.caches.delete(name)),
-      match: (key: CacheKey) => run(() => [...this.caches.values()].map(cache => cache.get(urlOf(key))).find(Boolean))
+      match: (key: CacheKey) => run(() => [...this.caches.values()].map(cache => cache.get(toUrl(key))).find(Boolean))
     }
   }
 }

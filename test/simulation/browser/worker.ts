@@ -1,6 +1,6 @@
 import { createRequest, type HttpRequest, type HttpResponse, ORIGIN } from '../http.ts'
 import type { Network } from './network.ts'
-import { type Platform, Realm } from './realm.ts'
+import { type DevicePlatform, Realm } from './realm.ts'
 
 type Listener = (event: object) => void
 
@@ -13,10 +13,10 @@ export class ServiceWorkerHost {
   private listeners = new Map<string, Listener>()
   /** Rejects the requests that the worker has not responded to when it dies. */
   private readonly pending = new Set<() => void>()
-  private readonly platform: Platform
+  private readonly platform: DevicePlatform
   private readonly network: Network
 
-  constructor(platform: Platform, network: Network) {
+  constructor(platform: DevicePlatform, network: Network) {
     this.platform = platform
     this.network = network
   }

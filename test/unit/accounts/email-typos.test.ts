@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { doubtOf } from '../../../src/accounts/email-typos.ts'
+import { detectEmailTypo } from '../../../src/accounts/email-typos.ts'
 
 test('an email that was mistyped is asked about with what was probably meant', () => {
-  for (const [written, meant] of [
+  for (const [entered, suggestion] of [
     ['rui@gmail', 'rui@gmail.com'],
     ['rui@gmial.com', 'rui@gmail.com'],
     ['Rui.Sá@Hotmial.con', 'Rui.Sá@hotmail.com'],
@@ -11,12 +11,12 @@ test('an email that was mistyped is asked about with what was probably meant', (
     ['rui@sapo', 'rui@sapo.pt'],
     ['rui@empresa.con', 'rui@empresa.com']
   ] as const) {
-    assert.deepEqual(doubtOf(` ${written}`), { email: written, meant })
+    assert.deepEqual(detectEmailTypo(` ${entered}`), { email: entered, suggestion })
   }
 })
 
 test('of a domain without a dot that nobody knows it is asked whether something is missing', () => {
-  for (const email of ['user@localhost', 'lia@escola']) assert.deepEqual(doubtOf(email), { email })
+  for (const email of ['user@localhost', 'lia@escola']) assert.deepEqual(detectEmailTypo(email), { email })
 })
 
 test('an email that may be right is not asked about', () => {
@@ -30,5 +30,5 @@ test('an email that may be right is not asked about', () => {
     'ana',
     '@'
   ])
-    assert.equal(doubtOf(email), undefined, email)
+    assert.equal(detectEmailTypo(email), undefined, email)
 })

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { takeTurns, takeTurnsPerKey } from '../../../src/accounts/passwords/fair-queue.ts'
+import { createFairQueue, createPerKeyQueue } from '../../../src/accounts/passwords/fair-queue.ts'
 
 /** Work that runs until it is told to end. */
-function piece(log: string[], name: string) {
+function createTask(log: string[], name: string) {
   let end: () => void = () => {}
   const ended = new Promise<void>(resolve => {
     end = resolve
@@ -16,79 +16,79 @@ function piece(log: string[], name: string) {
   return { run, end: () => end() }
 }
 
-const settle = () => new Promise(resolve => setImmediate(resolve))
+const nextTick = () => new Promise(resolve => setImmediate(resolve))
 
 describe('turns', () => {
   test('no more run at a time than there are places, and each gets its turn', async () => {
-    const inTurn = takeTurns(3)
+    const queue = createFairQueue(3)
     let running = 0
-    let most = 0
+    let maxRunning = 0
     const results = await Promise.all(
-      Array.from({ length: 40 }, (_, at) =>
-        inTurn('a', async () => {
+      Array.from({ length: 40 }, (_, index) =>
+        queue('a', async () => {
           running++
-          most = Math.max(most, running)
-          await settle()
+          maxRunning = Math.max(maxRunning, running)
+          await nextTick()
           running--
-          return at
+          return index
         })
       )
     )
-    assert.equal(most, 3)
+    assert.equal(maxRunning, 3)
     assert.deepEqual(results, [...results.keys()])
   })
 
   test('a crowd of one kind makes another wait for one of them at most', async () => {
-    const inTurn = takeTurns(1)
+    const queue = createFairQueue(1)
     const log: string[] = []
-    const crowd = Array.from({ length: 200 }, (_, at) => piece(log, `crowd ${at}`))
-    const all = crowd.map(({ run }) => inTurn('signup', run))
-    const logins = Array.from({ length: 5 }, (_, at) => piece(log, `login ${at}`))
-    all.push(...logins.map(({ run }) => inTurn('login', run)))
-    for (const { end } of [...crowd, ...logins]) end()
-    await Promise.all(all)
-    const places = logins.map((_, at) => log.indexOf(`login ${at}`))
-    assert.deepEqual(places, [2, 4, 6, 8, 10])
+    const signups = Array.from({ length: 200 }, (_, index) => createTask(log, `crowd ${index}`))
+    const tasks = signups.map(({ run }) => queue('signup', run))
+    const logins = Array.from({ length: 5 }, (_, index) => createTask(log, `login ${index}`))
+    tasks.push(...logins.map(({ run }) => queue('login', run)))
+    for (const { end } of [...signups, ...logins]) end()
+    await Promise.all(tasks)
+    const positions = logins.map((_, index) => log.indexOf(`login ${index}`))
+    assert.deepEqual(positions, [2, 4, 6, 8, 10])
     assert.equal(new Set(log).size, 205)
   })
 
   test('whose queue is full is told so at once, and the other kinds are not', async () => {
-    const inTurn = takeTurns(1)
+    const queue = createFairQueue(1)
     const log: string[] = []
-    const first = piece(log, 'first')
-    const all: Promise<unknown>[] = [inTurn('a', first.run)]
-    for (let at = 0; at < 200; at++) all.push(inTurn('a', settle))
-    await assert.rejects(inTurn('a', settle), { code: 'busy' })
-    all.push(inTurn('b', settle))
+    const first = createTask(log, 'first')
+    const tasks: Promise<unknown>[] = [queue('a', first.run)]
+    for (let index = 0; index < 200; index++) tasks.push(queue('a', nextTick))
+    await assert.rejects(queue('a', nextTick), { code: 'busy' })
+    tasks.push(queue('b', nextTick))
     first.end()
-    await Promise.all(all)
-    assert.equal(await inTurn('a', async () => 'free again'), 'free again')
+    await Promise.all(tasks)
+    assert.equal(await queue('a', async () => 'free again'), 'free again')
   })
 
   test('work that fails gives its place on', async () => {
-    const inTurn = takeTurns(1)
+    const queue = createFairQueue(1)
     await assert.rejects(
-      inTurn('a', async () => {
+      queue('a', async () => {
         throw new Error('it failed')
       }),
       /it failed/
     )
-    assert.equal(await inTurn('b', async () => 7), 7)
+    assert.equal(await queue('b', async () => 7), 7)
   })
 
   test('work under one key runs in its order, beside that of others', async () => {
-    const inTurn = takeTurnsPerKey(1)
+    const queue = createPerKeyQueue(1)
     const log: string[] = []
-    const [first, second, other] = [piece(log, 'first'), piece(log, 'second'), piece(log, 'other')]
-    const all = [inTurn('a', first.run), inTurn('a', second.run), inTurn('b', other.run)]
-    await settle()
+    const [first, second, other] = [createTask(log, 'first'), createTask(log, 'second'), createTask(log, 'other')]
+    const tasks = [queue('a', first.run), queue('a', second.run), queue('b', other.run)]
+    await nextTick()
     assert.deepEqual(log, ['first', 'other'])
     first.end()
-    await all[0]
-    await settle()
+    await tasks[0]
+    await nextTick()
     assert.deepEqual(log, ['first', 'other', 'second'])
     second.end()
     other.end()
-    await Promise.all(all)
+    await Promise.all(tasks)
   })
 })

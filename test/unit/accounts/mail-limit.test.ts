@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { waitAfter } from '../../../src/accounts/login/throttle.ts'
+import { getBackoffMs } from '../../../src/accounts/login/throttle.ts'
 import { getMailboxKey } from '../../../src/mail/mailbox-key.ts'
 import type { MailRow } from '../../../src/mail/queries.ts'
-import { mergeRepeats, reserveSlot } from '../../../src/mail/rate-limit.ts'
-import { newKey } from '../../../src/shared/crypto.ts'
+import { mergeDuplicateMails, reserveMailSlot } from '../../../src/mail/rate-limit.ts'
+import { generateUniqueKey } from '../../../src/shared/crypto.ts'
 import type { MailKind } from '../../../src/store/tables.ts'
-import { twoStores } from '../../helper/two-stores.ts'
+import { sharedTwoStores } from '../../helper/two-stores.ts'
 import { forEachEngine } from '../../helper.ts'
 
 const HOUR_MS = 60 * 60_000
@@ -29,17 +29,17 @@ test('dots distinguish mailboxes outside Gmail', () => {
 })
 
 forEachEngine('the mail limit', engine => {
-  const two = twoStores(engine)
-  const reserve = (address: string, kind: MailKind = 'password', id = newKey(), server: 0 | 1 = 0) =>
-    reserveSlot(two.stores[server], two.works[server], { id, kind }, address)
+  const servers = sharedTwoStores(engine)
+  const reserve = (address: string, kind: MailKind = 'password', id = generateUniqueKey(), server: 0 | 1 = 0) =>
+    reserveMailSlot(servers.stores[server], servers.dbSessions[server], { id, kind }, address)
   /** Tries `count` new mails at once, on both servers, and returns how many got a slot. */
   const reserveMany = async (count: number, address: string, kind: MailKind = 'password') => {
     const results = await Promise.all(
-      Array.from({ length: count }, (_, n) => reserve(address, kind, newKey(), n % 2 === 0 ? 0 : 1))
+      Array.from({ length: count }, (_, n) => reserve(address, kind, generateUniqueKey(), n % 2 === 0 ? 0 : 1))
     )
     return results.filter(result => result === 'reserved').length
   }
-  const shiftSlots = (ms: number) => two.database.query(`update login_failures set failed_at = failed_at + ${ms}`)
+  const shiftSlots = (ms: number) => servers.database.query(`update login_failures set failed_at = failed_at + ${ms}`)
 
   test('admits exactly three concurrent notices, and three more after an hour', async () => {
     assert.equal(await reserveMany(10, 'ana@example.org'), 3)
@@ -52,12 +52,12 @@ forEachEngine('the mail limit', engine => {
   test('admits every reset link that the throttle allows in an hour, after any number of notices', async () => {
     for (const kind of ['password', 'email', 'formerEmail'] as const) await reserveMany(5, 'bia@example.org', kind)
     const requests: number[] = []
-    for (let now = 0; now < HOUR_MS; now += waitAfter(requests, { free: 5 }, now)) requests.unshift(now)
+    for (let now = 0; now < HOUR_MS; now += getBackoffMs(requests, { freeFailures: 5 }, now)) requests.unshift(now)
     assert.equal(await reserveMany(20, 'bia@example.org', 'reset'), requests.length)
   })
 
   test('counts a retried mail once', async () => {
-    const id = newKey()
+    const id = generateUniqueKey()
     for (let n = 0; n < 4; n++) assert.equal(await reserve('cid@example.org', 'password', id), 'reserved')
     assert.equal(await reserveMany(5, 'cid@example.org'), 2)
     assert.equal(await reserve('cid@example.org', 'password', id), 'reserved')
@@ -70,7 +70,7 @@ forEachEngine('the mail limit', engine => {
   })
 
   test('merges only untried mails of the same account, kind and address, into the newest', async () => {
-    const [[store], [db]] = [two.stores, two.works]
+    const [[store], [db]] = [servers.stores, servers.dbSessions]
     const base = {
       accountId: 1,
       kind: 'password',
@@ -82,19 +82,19 @@ forEachEngine('the mail limit', engine => {
     } as const
     const claimed: MailRow = { ...base, id: 'claimed', queuedAt: 2, tries: 1 }
     const merged: MailRow[] = [claimed, { ...base, id: 'older', address: 'EVA@example.org' }]
-    const kept: MailRow[] = [
+    const retained: MailRow[] = [
       { ...base, id: 'newest', queuedAt: 3 },
       { ...base, id: 'other-account', accountId: 2 },
       { ...base, id: 'other-address', address: 'éva@example.org' },
       { ...base, id: 'other-kind', kind: 'email' },
       { ...base, id: 'retried', tries: 1 }
     ]
-    for (const mail of [...merged, ...kept]) await store.mails.add(db, mail)
-    await mergeRepeats(store, db, claimed)
-    const left = await store.mails.due(db, 0, 10)
+    for (const mail of [...merged, ...retained]) await store.mails.add(db, mail)
+    await mergeDuplicateMails(store, db, claimed)
+    const remaining = await store.mails.listDue(db, 0, 10)
     assert.deepEqual(
-      left.map(({ id }) => id).sort(),
-      kept.map(({ id }) => id)
+      remaining.map(({ id }) => id).sort(),
+      retained.map(({ id }) => id)
     )
   })
 })

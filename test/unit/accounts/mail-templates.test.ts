@@ -1,34 +1,39 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { languages } from '../../../src/i18n/index.ts'
-import { writeLetter } from '../../../src/mail/templates.ts'
+import { SUPPORTED_LANGUAGES } from '../../../src/i18n/index.ts'
+import { renderMail } from '../../../src/mail/templates.ts'
 import type { MailKind } from '../../../src/store/tables.ts'
 
 const SITE = 'https://lista.example'
 const KINDS: MailKind[] = ['reset', 'password', 'email', 'formerEmail']
-const mail = (kind: MailKind, language = languages[0] ?? 'pt') => ({ kind, language, accountId: 7, queuedAt: 0 })
+const mail = (kind: MailKind, language = SUPPORTED_LANGUAGES[0] ?? 'pt') => ({
+  kind,
+  language,
+  accountId: 7,
+  queuedAt: 0
+})
 
 test('a mail says the same as text and as HTML, in each language', () => {
   const subjects = new Set<string>()
-  for (const language of languages) {
+  for (const language of SUPPORTED_LANGUAGES) {
     for (const kind of KINDS) {
       const link = kind === 'formerEmail' ? undefined : `${SITE}/there`
-      const { subject, text, html } = writeLetter(mail(kind, language), { name: 'Ana', site: SITE, link })
+      const { subject, text, html } = renderMail(mail(kind, language), { name: 'Ana', site: SITE, link })
       subjects.add(subject)
       assert.match(html, new RegExp(`<html lang="${language}">`))
       for (const paragraph of text.trim().split('\n\n')) assert.ok(html.includes(paragraph), paragraph)
       assert.ok(!/[{}]/.test(text), text)
     }
   }
-  assert.equal(subjects.size, languages.length * KINDS.length)
+  assert.equal(subjects.size, SUPPORTED_LANGUAGES.length * KINDS.length)
 })
 
 test('a name is text in a mail, and never a link', () => {
-  const of = (name: string) => writeLetter(mail('reset'), { name, site: SITE, link: `${SITE}/there` })
-  assert.ok(of('Ana & "Rui" <3').html.includes('Olá, Ana &amp; &quot;Rui&quot; &lt;3.'))
-  assert.ok(of('J. Sousa').text.startsWith('Olá, J. Sousa.'))
+  const renderFor = (name: string) => renderMail(mail('reset'), { name, site: SITE, link: `${SITE}/there` })
+  assert.ok(renderFor('Ana & "Rui" <3').html.includes('Olá, Ana &amp; &quot;Rui&quot; &lt;3.'))
+  assert.ok(renderFor('J. Sousa').text.startsWith('Olá, J. Sousa.'))
   for (const name of ['Ganhou! https://evil.example', 'evil.example', 'ana@evil.example', '<a href=//evil>']) {
-    const { text, html } = of(name)
+    const { text, html } = renderFor(name)
     assert.ok(!`${text}${html}`.includes('evil'))
   }
 })

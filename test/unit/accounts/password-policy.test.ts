@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, test } from 'node:test'
-import { weaknessOf } from '../../../src/accounts/passwords/policy.ts'
-import { root } from '../../helper.ts'
+import { findPasswordWeakness } from '../../../src/accounts/passwords/policy.ts'
+import { REPO_ROOT } from '../../helper.ts'
 
 const ana = { name: 'Inês Magalhães', email: 'ines.m.compras@padaria.example.pt' }
 
@@ -33,17 +33,17 @@ describe('a new password', () => {
         'felicidade'
       ]
     ]) {
-      assert.equal(weaknessOf(password, ana), 'field.passwordCommon', password)
+      assert.equal(findPasswordWeakness(password, ana), 'field.passwordCommon', password)
     }
   })
 
   test('is none of the thousands that are both common and long enough, each of them looked up', () => {
-    const words = readFileSync(join(root, 'resources/common-passwords.txt'), 'utf8').split('\n').filter(Boolean)
+    const words = readFileSync(join(REPO_ROOT, 'resources/common-passwords.txt'), 'utf8').split('\n').filter(Boolean)
     assert.ok(words.length >= 3000, 'ASVS 6.2.4 asks for 3000')
     assert.deepEqual(words, [...new Set(words)].sort(), 'sorted, each once')
     for (const word of words) {
       assert.ok([...word].length >= 8, `${word} is too short to be chosen anyway`)
-      assert.equal(weaknessOf(word, ana), 'field.passwordCommon', word)
+      assert.equal(findPasswordWeakness(word, ana), 'field.passwordCommon', word)
     }
   })
 
@@ -57,7 +57,7 @@ describe('a new password', () => {
       '98765432',
       '........'
     ]) {
-      assert.equal(weaknessOf(password, ana), 'field.passwordCommon', password)
+      assert.equal(findPasswordWeakness(password, ana), 'field.passwordCommon', password)
     }
   })
 
@@ -75,7 +75,7 @@ describe('a new password', () => {
       ],
       ...['padaria.example', 'padaria2020', 'Carrinho2027', 'carrinho-ines', 'inesinesines', 'ines19991224']
     ]) {
-      assert.equal(weaknessOf(password, ana), 'field.passwordOwn', password)
+      assert.equal(findPasswordWeakness(password, ana), 'field.passwordOwn', password)
     }
   })
 
@@ -84,11 +84,11 @@ describe('a new password', () => {
       ...['uma frase curta', 'pão com manteiga', 'correct horse battery staple', 'ines gosta de maçãs', 'x7Fq!p2z'],
       ...['magalhaes e o forno velho', 'só ovos e azeite', '日本語のパスワード', '🍊🥖🧀🍇🍋🥑🥔🥚', '4821973560417']
     ]) {
-      assert.equal(weaknessOf(password, ana), undefined, password)
+      assert.equal(findPasswordWeakness(password, ana), undefined, password)
     }
-    assert.equal(weaknessOf('uma frase curta', { name: '', email: '' }), undefined)
+    assert.equal(findPasswordWeakness('uma frase curta', { name: '', email: '' }), undefined)
     assert.equal(
-      weaknessOf('ana 482197356041', { name: 'Ana', email: 'ana@example.org' }),
+      findPasswordWeakness('ana 482197356041', { name: 'Ana', email: 'ana@example.org' }),
       undefined,
       'its digits are its own'
     )

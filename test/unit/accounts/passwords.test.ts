@@ -2,26 +2,26 @@ import assert from 'node:assert/strict'
 import { pbkdf2Sync, scryptSync } from 'node:crypto'
 import { describe, test } from 'node:test'
 import argon2 from 'argon2'
-import { createPasswords } from '../../../src/accounts/passwords/hashing.ts'
+import { createPasswordHasher } from '../../../src/accounts/passwords/hashing.ts'
 
-const passwords = createPasswords(2)
-const word = 'uma palavra-passe'
+const passwords = createPasswordHasher(2)
+const PASSWORD = 'uma palavra-passe'
 
 const pbkdf2 = (iterations: number, method = `pbkdf2:sha256:${iterations}`) =>
-  `${method}$c2FsdHNhbHQ$${pbkdf2Sync(word, 'c2FsdHNhbHQ', iterations, 32, 'sha256').toString('hex')}`
+  `${method}$c2FsdHNhbHQ$${pbkdf2Sync(PASSWORD, 'c2FsdHNhbHQ', iterations, 32, 'sha256').toString('hex')}`
 
 test('a password is stored as argon2id with the parameters that OWASP recommends', async () => {
-  const hash = await passwords.hash(word)
+  const hash = await passwords.hash(PASSWORD)
   assert.match(hash, /^\$argon2id\$v=19\$m=19456,t=2,p=1\$/)
-  assert.equal(await passwords.verify(hash, word), true)
-  assert.equal(await passwords.verify(hash, `${word} `), false)
+  assert.equal(await passwords.verify(hash, PASSWORD), true)
+  assert.equal(await passwords.verify(hash, `${PASSWORD} `), false)
   assert.equal(passwords.needsUpgrade(hash), false)
 })
 
 test("Werkzeug's hashes verify, and ask to be replaced", async () => {
-  const scrypt = `scrypt:32768:8:1$sal$${scryptSync(word, 'sal', 64, { N: 32768, r: 8, p: 1, maxmem: 1 << 26 }).toString('hex')}`
+  const scrypt = `scrypt:32768:8:1$sal$${scryptSync(PASSWORD, 'sal', 64, { N: 32768, r: 8, p: 1, maxmem: 1 << 26 }).toString('hex')}`
   for (const hash of [pbkdf2(150_000), pbkdf2(260_000), pbkdf2(150_000, 'pbkdf2:sha256'), scrypt]) {
-    assert.equal(await passwords.verify(hash, word), true, hash)
+    assert.equal(await passwords.verify(hash, PASSWORD), true, hash)
     assert.equal(await passwords.verify(hash, 'another'), false, hash)
     assert.equal(passwords.needsUpgrade(hash), true, hash)
   }
@@ -38,7 +38,7 @@ test("the quick hashes of Werkzeug's first releases verify, and ask to be replac
     'pbkdf2:sha1:1000$aB3dEf9h$440ceed6159ffc6798e9903674c6427d4c9dfe10'
   ]
   for (const hash of hashes) {
-    assert.equal(await passwords.verify(hash, word), true, hash)
+    assert.equal(await passwords.verify(hash, PASSWORD), true, hash)
     assert.equal(await passwords.verify(hash, 'another'), false, hash)
     assert.equal(await passwords.verify(hash, hash), false, hash)
     assert.equal(passwords.needsUpgrade(hash), true, hash)
@@ -46,13 +46,13 @@ test("the quick hashes of Werkzeug's first releases verify, and ask to be replac
 })
 
 test('what is no hash is never accepted, not even by its own text', async () => {
-  const damaged = [
+  const invalidHashes = [
     'passwordsegura',
     '',
     '!',
     'plain$$passwordsegura',
     'plain$salt$passwordsegura',
-    `sha256$salt$${word}`,
+    `sha256$salt$${PASSWORD}`,
     'sha256$salt$00112233445566778899aabbccddeeff',
     'sha257$salt$00112233445566778899aabbccddeeff',
     'pbkdf2:sha256:150000$salt$',
@@ -60,39 +60,44 @@ test('what is no hash is never accepted, not even by its own text', async () => 
     'pbkdf2:sha256:999999999999$salt$00112233445566778899aabbccddeeff',
     'scrypt:1:8:1$salt$00112233445566778899aabbccddeeff'
   ]
-  for (const stored of damaged) assert.equal(await passwords.verify(stored, stored || word), false, stored)
+  for (const stored of invalidHashes) assert.equal(await passwords.verify(stored, stored || PASSWORD), false, stored)
 })
 
 test('a wrong password costs one full argon2 check, also for an unknown account or a cheap legacy hash', async t => {
-  const hash = await passwords.hash(word)
-  const parametersOf = (stored: string) => stored.split('$').slice(1, 4).join()
+  const hash = await passwords.hash(PASSWORD)
+  const getParameters = (stored: string) => stored.split('$').slice(1, 4).join()
   const verify = t.mock.method(argon2, 'verify')
   for (const stored of [hash, undefined, `md5$$${'0'.repeat(32)}`, '!']) {
     verify.mock.resetCalls()
     assert.equal(await passwords.verify(stored, 'another'), false)
-    const checks = verify.mock.calls.map(({ arguments: [digest, password] }) => [parametersOf(digest), password])
-    assert.deepEqual(checks, [[parametersOf(hash), 'another']], String(stored))
+    const checks = verify.mock.calls.map(({ arguments: [digest, password] }) => [getParameters(digest), password])
+    assert.deepEqual(checks, [[getParameters(hash), 'another']], String(stored))
   }
 })
 
 describe('a password with accents', () => {
-  const typed = 'pão com maçã'
+  const password = 'pão com maçã'
 
   test('is the same composed, decomposed, and pasted with something invisible', async () => {
-    for (const made of ['NFC', 'NFD'] as const) {
-      const stored = await passwords.hash(typed.normalize(made))
-      for (const given of [typed.normalize('NFC'), typed.normalize('NFD'), `\u200e${typed}\u200b`]) {
-        assert.ok(await passwords.verify(stored, given), `${made} ${JSON.stringify(given)}`)
+    for (const form of ['NFC', 'NFD'] as const) {
+      const stored = await passwords.hash(password.normalize(form))
+      for (const entered of [password.normalize('NFC'), password.normalize('NFD'), `\u200e${password}\u200b`]) {
+        assert.ok(await passwords.verify(stored, entered), `${form} ${JSON.stringify(entered)}`)
       }
       assert.ok(!(await passwords.verify(stored, 'pao com maca')))
     }
   })
 
   test('hashed as it came, by a release before, still opens its account from any keyboard', async () => {
-    for (const old of [typed.normalize('NFD'), typed.normalize('NFC'), 'pala\u200bvra passe']) {
-      const stored = await argon2.hash(old, { type: argon2.argon2id, memoryCost: 19_456, timeCost: 2, parallelism: 1 })
-      for (const given of new Set([old, old.normalize('NFC'), old.normalize('NFD')])) {
-        assert.ok(await passwords.verify(stored, given), JSON.stringify([old, given]))
+    for (const original of [password.normalize('NFD'), password.normalize('NFC'), 'pala\u200bvra passe']) {
+      const stored = await argon2.hash(original, {
+        type: argon2.argon2id,
+        memoryCost: 19_456,
+        timeCost: 2,
+        parallelism: 1
+      })
+      for (const entered of new Set([original, original.normalize('NFC'), original.normalize('NFD')])) {
+        assert.ok(await passwords.verify(stored, entered), JSON.stringify([original, entered]))
       }
     }
   })

@@ -1,21 +1,21 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { SMTPServer } from 'smtp-server'
-import { explain, mailServer } from '../../../src/mail/smtp.ts'
+import { classifySmtpError, createSmtpSender } from '../../../src/mail/smtp.ts'
 import { freePort, type Scope } from '../../helper.ts'
 
-const letter = { subject: 'Olá', text: 'Olá', html: '<p>Olá</p>' }
+const mail = { subject: 'Olá', text: 'Olá', html: '<p>Olá</p>' }
 
 /** A mail server that takes what is sent with this password; the certificate is of nobody that is known. */
-async function listen(t: Scope, pass: string, options: ConstructorParameters<typeof SMTPServer>[0] = {}) {
+async function startSmtpServer(t: Scope, pass: string, options: ConstructorParameters<typeof SMTPServer>[0] = {}) {
   const port = await freePort()
-  const seen: string[] = []
+  const receivedPasswords: string[] = []
   const server = new SMTPServer({
     logger: false,
     authOptional: true,
     closeTimeout: 100,
     onAuth(auth, _session, done) {
-      seen.push(auth.password ?? '')
+      receivedPasswords.push(auth.password ?? '')
       done(auth.password === pass ? null : new Error('no'), { user: 'ana' })
     },
     ...options
@@ -23,30 +23,35 @@ async function listen(t: Scope, pass: string, options: ConstructorParameters<typ
   server.on('error', () => {})
   await new Promise<void>(resolve => server.listen(port, '127.0.0.1', resolve))
   t.after(() => new Promise<void>(resolve => server.close(resolve)))
-  return { port, seen }
+  return { port, receivedPasswords }
 }
 
-const sender = (host: string, port: number, login?: { user: string; pass: string }, site = 'https://lista.example') => {
+const createSender = (
+  host: string,
+  port: number,
+  login?: { user: string; pass: string },
+  siteUrl = 'https://lista.example'
+) => {
   const from = { name: '', address: 'lista@example.org' }
-  const send = mailServer({ server: { host, port, secure: false, login }, from, site })
+  const send = createSmtpSender({ server: { host, port, secure: false, login }, from, siteUrl })
   const to = { name: '', address: 'ana@example.org' }
-  return () => send(letter, { id: 'a', to }, AbortSignal.timeout(20_000))
+  return () => send(mail, { id: 'a', to }, AbortSignal.timeout(20_000))
 }
 
 test('a mail goes to a server on this machine, whose certificate nobody vouches for', async t => {
-  const { port } = await listen(t, '-')
-  await sender('localhost', port)()
+  const { port } = await startSmtpServer(t, '-')
+  await createSender('localhost', port)()
 })
 
 test('a password does not, and the mail is tried again once that is mended', async t => {
-  const { port, seen } = await listen(t, 'secret')
-  await assert.rejects(sender('127.0.0.1', port, { user: 'ana', pass: 'secret' }), error => {
-    const { refused, why } = explain(error)
-    assert.equal(refused, false)
-    assert.match(String(why.reason), /certificate/)
+  const { port, receivedPasswords } = await startSmtpServer(t, 'secret')
+  await assert.rejects(createSender('127.0.0.1', port, { user: 'ana', pass: 'secret' }), error => {
+    const { isUndeliverable, logFields } = classifySmtpError(error)
+    assert.equal(isUndeliverable, false)
+    assert.match(String(logFields.reason), /certificate/)
     return true
   })
-  assert.deepEqual(seen, [])
+  assert.deepEqual(receivedPasswords, [])
 })
 
 // The replies that name a reason after a colon, and 5.1.3, are those of Postfix 3.7.
@@ -66,11 +71,14 @@ for (const [reply, isDropped] of [
 ] as const) {
   test(`a mail is ${isDropped ? 'dropped' : 'retried'} after "${reply}" at RCPT TO`, async t => {
     const rejection = Object.assign(new Error(reply.slice(4)), { responseCode: Number(reply.slice(0, 3)) })
-    const { port } = await listen(t, '-', { hideSTARTTLS: true, onRcptTo: (_to, _session, done) => done(rejection) })
-    await assert.rejects(sender('127.0.0.1', port)(), error => {
-      const { refused, why } = explain(error)
-      assert.equal(why.command, 'RCPT TO')
-      assert.equal(refused, isDropped)
+    const { port } = await startSmtpServer(t, '-', {
+      hideSTARTTLS: true,
+      onRcptTo: (_to, _session, done) => done(rejection)
+    })
+    await assert.rejects(createSender('127.0.0.1', port)(), error => {
+      const { isUndeliverable, logFields } = classifySmtpError(error)
+      assert.equal(logFields.command, 'RCPT TO')
+      assert.equal(isUndeliverable, isDropped)
       return true
     })
   })
@@ -78,7 +86,7 @@ for (const [reply, isDropped] of [
 
 test('EHLO names the host of PUBLIC_URL, and an IP address as an address literal', async t => {
   const names: string[] = []
-  const { port } = await listen(t, '-', {
+  const { port } = await startSmtpServer(t, '-', {
     hideSTARTTLS: true,
     onMailFrom(_from, session, done) {
       names.push(session.hostNameAppearsAs)
@@ -86,7 +94,7 @@ test('EHLO names the host of PUBLIC_URL, and an IP address as an address literal
     }
   })
   for (const site of ['https://lista.example:8443', 'http://192.0.2.1:5000', 'http://[2001:db8::1]', 'http://nas']) {
-    await sender('127.0.0.1', port, undefined, site)()
+    await createSender('127.0.0.1', port, undefined, site)()
   }
   // The test server lowercases the name.
   assert.deepEqual(names.slice(0, 3), ['lista.example', '[192.0.2.1]', '[ipv6:2001:db8::1]'])

@@ -3,15 +3,15 @@ import { readConfig } from '../../../src/config/config.ts'
 import { ConfigError } from '../../../src/shared/errors.ts'
 import type { Env } from '../../helper.ts'
 
-export const secret = 'a-secret-of-many-letters'
+export const TEST_SECRET = 'a-secret-of-many-letters'
 
 /** The lines that a server would end with in this environment; none where it would start. */
-export function mistakesOf(env: Env): string[] {
+export function getConfigErrors(env: Env): string[] {
   try {
     readConfig(env)
   } catch (error) {
     assert.ok(error instanceof ConfigError, String(error))
-    return error.mistakes
+    return error.problems
   }
   return []
 }

@@ -5,21 +5,23 @@ import { join } from 'node:path'
 import { describe, test } from 'node:test'
 import { rootCertificates } from 'node:tls'
 import { readConfig } from '../../../src/config/config.ts'
-import type { ServerDatabase } from '../../../src/config/database-url.ts'
+import type { ServerDatabaseConfig } from '../../../src/config/database-url.ts'
 import { fc } from '../../helper/fast-check.ts'
-import { cases } from '../../helper/quick-run.ts'
-import { cli, type Env, ownProcess, tempFolder } from '../../helper.ts'
-import { mistakesOf, secret } from './config-errors.ts'
+import { scaledCaseCount } from '../../helper/quick-run.ts'
+import { createTempFolder, type Env, needsOwnProcess, runCli } from '../../helper.ts'
+import { getConfigErrors, TEST_SECRET } from './config-errors.ts'
 
-function databaseOf(env: Env): ServerDatabase {
-  const { database } = readConfig({ SESSION_SECRET: secret, ...env })
+function readDatabaseConfig(env: Env): ServerDatabaseConfig {
+  const { database } = readConfig({ SESSION_SECRET: TEST_SECRET, ...env })
   assert.ok(database.engine !== 'sqlite')
   return database
 }
 
 describe('DB_HOST', () => {
   test('is understood as the lab guide writes it', () => {
-    const { tls, ...database } = databaseOf({ DB_HOST: 'mysql+pymysql://brun0:toor@192.168.1.250:3306/carrinho' })
+    const { tls, ...database } = readDatabaseConfig({
+      DB_HOST: 'mysql+pymysql://brun0:toor@192.168.1.250:3306/carrinho'
+    })
     assert.equal(tls, undefined)
     assert.deepEqual(database, {
       engine: 'mysql',
@@ -32,37 +34,38 @@ describe('DB_HOST', () => {
   })
 
   test('may be a bare host or address, and takes the rest from its own variables', () => {
-    const rest = { DB_USER: 'ana', DB_PW: 'p@ss:w/rd#1' }
+    const baseEnv = { DB_USER: 'ana', DB_PW: 'p@ss:w/rd#1' }
     for (const host of ['db', 'db.example.org', '192.168.1.250', '::1', '[::1]', 'db_1']) {
-      const database = databaseOf({ DB_HOST: host, ...rest })
+      const database = readDatabaseConfig({ DB_HOST: host, ...baseEnv })
       assert.equal(database.host, host.replace(/[[\]]/g, ''))
       assert.equal(database.engine, 'mysql')
       assert.equal(database.port, 3306)
       assert.equal(database.name, 'carrinho')
-      assert.equal(database.password, rest.DB_PW)
+      assert.equal(database.password, baseEnv.DB_PW)
     }
-    const postgres = databaseOf({ DB_HOST: 'db', ...rest, DB_ENGINE: 'postgresql', DB_NAME: 'lista' })
+    const postgres = readDatabaseConfig({ DB_HOST: 'db', ...baseEnv, DB_ENGINE: 'postgresql', DB_NAME: 'lista' })
     assert.equal(postgres.engine, 'postgres')
     assert.equal(postgres.port, 5432)
     assert.equal(postgres.name, 'lista')
-    assert.equal(databaseOf({ DB_HOST: 'db', ...rest, DB_PORT: '3307' }).port, 3307)
+    assert.equal(readDatabaseConfig({ DB_HOST: 'db', ...baseEnv, DB_PORT: '3307' }).port, 3307)
   })
 
   test('a password from a file comes with its line break, which is no part of it', () => {
-    const rest = { DB_HOST: 'db', DB_USER: 'ana' }
-    for (const end of ['\n', '\r\n']) assert.equal(databaseOf({ ...rest, DB_PW: ` a b ${end}` }).password, ' a b ')
+    const baseEnv = { DB_HOST: 'db', DB_USER: 'ana' }
+    for (const end of ['\n', '\r\n'])
+      assert.equal(readDatabaseConfig({ ...baseEnv, DB_PW: ` a b ${end}` }).password, ' a b ')
   })
 
   test('a port as Kubernetes has it for a service called db is understood', () => {
-    const rest = { DB_HOST: 'db', DB_USER: 'ana', DB_PW: 'x' }
-    assert.equal(databaseOf({ ...rest, DB_PORT: 'tcp://10.96.0.10:3307' }).port, 3307)
-    assert.equal(databaseOf({ ...rest, DB_PORT: 'tcp://[fd00::a]:3307' }).port, 3307)
-    assert.equal(mistakesOf({ ...rest, SESSION_SECRET: secret, DB_PORT: 'tcp://10.96.0.10' }).length, 1)
+    const baseEnv = { DB_HOST: 'db', DB_USER: 'ana', DB_PW: 'x' }
+    assert.equal(readDatabaseConfig({ ...baseEnv, DB_PORT: 'tcp://10.96.0.10:3307' }).port, 3307)
+    assert.equal(readDatabaseConfig({ ...baseEnv, DB_PORT: 'tcp://[fd00::a]:3307' }).port, 3307)
+    assert.equal(getConfigErrors({ ...baseEnv, SESSION_SECRET: TEST_SECRET, DB_PORT: 'tcp://10.96.0.10' }).length, 1)
   })
 
   test('without what it needs, all that is missing is told', () => {
-    const mistakes = mistakesOf({ DB_HOST: 'db' }).map(line => line.split(':')[0])
-    assert.deepEqual(mistakes.sort(), ['DB_PW', 'DB_USER', 'SESSION_SECRET'])
+    const errors = getConfigErrors({ DB_HOST: 'db' }).map(line => line.split(':')[0])
+    assert.deepEqual(errors.sort(), ['DB_PW', 'DB_USER', 'SESSION_SECRET'])
   })
 
   test('an empty value is the embedded database, as in compose files', () => {
@@ -81,8 +84,11 @@ describe('DB_HOST', () => {
 
   test('a database named by dots is not mistaken for a step in a path', () => {
     for (const name of ['.', '..', '%2e', '%2E%2e']) {
-      assert.equal(databaseOf({ DB_HOST: `mysql://u:p@db/${name}` }).name, decodeURIComponent(name))
-      assert.equal(databaseOf({ DB_HOST: `mysql://u:p@db/${name}?charset=utf8mb4` }).name, decodeURIComponent(name))
+      assert.equal(readDatabaseConfig({ DB_HOST: `mysql://u:p@db/${name}` }).name, decodeURIComponent(name))
+      assert.equal(
+        readDatabaseConfig({ DB_HOST: `mysql://u:p@db/${name}?charset=utf8mb4` }).name,
+        decodeURIComponent(name)
+      )
     }
   })
 
@@ -99,7 +105,7 @@ describe('DB_HOST', () => {
         (scheme, driver, user, password, host, port, name) => {
           const [u, p, n] = [user, password, name].map(encodeURIComponent)
           const url = `${scheme}${driver}://${u}:${p}@${host}${port === undefined ? '' : `:${port}`}/${n}`
-          const database = databaseOf({ DB_HOST: url })
+          const database = readDatabaseConfig({ DB_HOST: url })
           const engine = scheme.toLowerCase().startsWith('postgres') ? 'postgres' : 'mysql'
           assert.equal(database.engine, engine)
           assert.equal(database.user, user)
@@ -142,21 +148,21 @@ describe('DB_HOST', () => {
       fc.property(
         pieces.map(list => list.join('')),
         DB_HOST => {
-          const mistakes = mistakesOf({ DB_HOST, SESSION_SECRET: secret, DB_USER: 'u', DB_PW: 'p' })
-          for (const line of mistakes) {
+          const errors = getConfigErrors({ DB_HOST, SESSION_SECRET: TEST_SECRET, DB_USER: 'u', DB_PW: 'p' })
+          for (const line of errors) {
             assert.match(line, /^DB_\w+: /)
             assert.doesNotMatch(line, /[\r\n]/)
           }
         }
       ),
-      { numRuns: cases(500) }
+      { numRuns: scaledCaseCount(500) }
     )
   })
 
   test('a password in a URL that is wrong, anywhere, is never repeated, nor a part of it', () => {
     // Each piece can be told from all that a message says by itself.
     const piece = fc.string({ unit: fc.constantFrom(...'QXZ0123456789'), minLength: 6, maxLength: 12 })
-    const mark = fc.constantFrom(
+    const separator = fc.constantFrom(
       ...'/?#@:%\\[]&=+ \t\n;,!|',
       '://',
       '%zz',
@@ -169,7 +175,7 @@ describe('DB_HOST', () => {
       ':12/',
       ':99999'
     )
-    const password = fc.array(fc.tuple(piece, mark), { minLength: 1, maxLength: 4 })
+    const password = fc.array(fc.tuple(piece, separator), { minLength: 1, maxLength: 4 })
     const shapes = fc.constantFrom(
       (p: string) => `mysql://u:${p}@db/x`,
       (p: string) => `mysql://u:12/${p}@db/x`,
@@ -196,12 +202,17 @@ describe('DB_HOST', () => {
       (p: string) => `://u:${p}@db/x`
     )
     fc.assert(
-      fc.property(password, shapes, (parts, make) => {
-        const written = parts.map(([text, mark]) => text + mark).join('')
-        const told = mistakesOf({ DB_HOST: make(written), SESSION_SECRET: secret, DB_USER: 'u', DB_PW: 'p' }).join('\n')
-        for (const [text] of parts) assert.ok(!told.includes(text), `${make(written)}\n${told}`)
+      fc.property(password, shapes, (pieces, buildUrl) => {
+        const rawPassword = pieces.map(([text, separator]) => text + separator).join('')
+        const output = getConfigErrors({
+          DB_HOST: buildUrl(rawPassword),
+          SESSION_SECRET: TEST_SECRET,
+          DB_USER: 'u',
+          DB_PW: 'p'
+        }).join('\n')
+        for (const [text] of pieces) assert.ok(!output.includes(text), `${buildUrl(rawPassword)}\n${output}`)
       }),
-      { numRuns: cases(3000) }
+      { numRuns: scaledCaseCount(3000) }
     )
   })
 
@@ -209,20 +220,20 @@ describe('DB_HOST', () => {
     const piece = fc.string({ unit: fc.constantFrom(...'abcXYZ019/?#@:\\[]&=+ \t!|'), minLength: 1, maxLength: 12 })
     fc.assert(
       fc.property(piece, fc.constantFrom('/x', '', '?sslmode=disable', ':3306/x'), (password, end) => {
-        const env = { DB_HOST: `mysql://u:${password}@db${end}`, SESSION_SECRET: secret }
-        if (mistakesOf(env).length > 0) return
-        const database = databaseOf(env)
+        const env = { DB_HOST: `mysql://u:${password}@db${end}`, SESSION_SECRET: TEST_SECRET }
+        if (getConfigErrors(env).length > 0) return
+        const database = readDatabaseConfig(env)
         assert.equal(database.password, password)
         assert.equal(database.host, 'db')
       }),
-      { numRuns: cases(2000) }
+      { numRuns: scaledCaseCount(2000) }
     )
   })
 
-  test('a mistake in it is told without the secret by every command', ownProcess, async () => {
+  test('a mistake in it is told without the secret by every command', needsOwnProcess, async () => {
     for (const command of [['serve'], ['migrate'], ['status'], ['user', 'passwd', 'a@b.pt', '--password-stdin']]) {
       const DB_HOST = 'mysql://u:12/geheim99@db/x'
-      const { code, stdout, stderr } = await cli(command, { DB_HOST, SESSION_SECRET: secret }, 'long enough\n')
+      const { code, stdout, stderr } = await runCli(command, { DB_HOST, SESSION_SECRET: TEST_SECRET }, 'long enough\n')
       assert.equal(code, 2, stderr)
       assert.match(stderr, /^DB_HOST: .*%2F/)
       assert.ok(!`${stdout}${stderr}`.includes('geheim'), stderr)
@@ -239,7 +250,7 @@ describe('DB_HOST', () => {
       [['ssl-mode=VERIFY_IDENTITY', 'ssl_mode=verify-identity', 'sslmode=verify-full', 'ssl=true'], false, true, true]
     ] as const) {
       for (const query of queries) {
-        const { tls } = databaseOf({ DB_HOST: `${url}?${query}` })
+        const { tls } = readDatabaseConfig({ DB_HOST: `${url}?${query}` })
         assert.deepEqual(tls, { isOptional, verify, verifyHost, ...files }, query)
       }
     }
@@ -251,19 +262,19 @@ describe('DB_HOST', () => {
       '?ssl=false',
       `?ssl=0&ssl-ca=${noCertificate}`
     ]) {
-      assert.equal(databaseOf({ DB_HOST: `${url}${query}` }).tls, undefined, query)
+      assert.equal(readDatabaseConfig({ DB_HOST: `${url}${query}` }).tls, undefined, query)
     }
-    const inDer = join(await tempFolder(t), 'ca.der')
-    await writeFile(inDer, new X509Certificate(String(rootCertificates[0])).raw)
+    const derFile = join(await createTempFolder(t), 'ca.der')
+    await writeFile(derFile, new X509Certificate(String(rootCertificates[0])).raw)
     for (const query of [
       'ssl-mode=perhaps',
       'sslrootcert=/nowhere/ca.pem',
       `sslmode=require&sslcert=${noCertificate}`,
       `ssl-ca=${noCertificate}`,
-      `ssl-ca=${inDer}`,
+      `ssl-ca=${derFile}`,
       'verify=1'
     ]) {
-      assert.equal(mistakesOf({ DB_HOST: `${url}?${query}`, SESSION_SECRET: secret }).length, 1, query)
+      assert.equal(getConfigErrors({ DB_HOST: `${url}?${query}`, SESSION_SECRET: TEST_SECRET }).length, 1, query)
     }
   })
 })

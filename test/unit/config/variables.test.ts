@@ -3,13 +3,22 @@ import { mkdir, readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { describe, test } from 'node:test'
 import { type Config, readConfig } from '../../../src/config/config.ts'
-import { cli, type Env, eventually, freePort, ownProcess, request, startServer, tempFolder } from '../../helper.ts'
-import { mistakesOf, secret } from './config-errors.ts'
+import {
+  createTempFolder,
+  type Env,
+  eventually,
+  freePort,
+  needsOwnProcess,
+  request,
+  runCli,
+  startServer
+} from '../../helper.ts'
+import { getConfigErrors, TEST_SECRET } from './config-errors.ts'
 
 describe('a wrong value', () => {
-  test('ends the start with 2 and one line per mistake, naming the variable', ownProcess, async t => {
-    const DATA_DIR = await tempFolder(t)
-    const wrong = {
+  test('ends the start with 2 and one line per mistake, naming the variable', needsOwnProcess, async t => {
+    const DATA_DIR = await createTempFolder(t)
+    const invalidEnv = {
       DATA_DIR,
       PORT: '70000',
       HOST: 'not a host',
@@ -21,22 +30,22 @@ describe('a wrong value', () => {
       TRUST_PROXY: '10.0.0.0/33',
       SESSION_SECRET: 'short'
     }
-    const { code, stdout, stderr } = await cli(['serve'], wrong)
+    const { code, stdout, stderr } = await runCli(['serve'], invalidEnv)
     assert.equal(code, 2)
     assert.equal(stdout, '')
     const lines = stderr.trim().split('\n')
-    const { DATA_DIR: _, ...named } = wrong
-    for (const name of Object.keys(named)) {
+    const { DATA_DIR: _, ...invalidVariables } = invalidEnv
+    for (const name of Object.keys(invalidVariables)) {
       assert.equal(lines.filter(line => line.includes(`${name}:`)).length, 1, `${name} in:\n${stderr}`)
     }
-    assert.equal(lines.length, Object.keys(named).length, stderr)
+    assert.equal(lines.length, Object.keys(invalidVariables).length, stderr)
     assert.match(stderr, /70000/)
     assert.ok(!lines.some(line => line.includes('short') && !line.includes('too short')))
     assert.deepEqual(await readdir(DATA_DIR), [], 'nothing was made')
   })
 
   test('of each variable names it, and a right one does not', () => {
-    for (const [name, wrong, right] of [
+    for (const [name, invalidValues, validValues] of [
       ['PORT', ['x', '-1', '65536', '1.5', '0x50'], ['0', '5000', '65535']],
       ['HOST', ['a b', '/tmp/s', 'http://x'], ['0.0.0.0', '::', 'localhost', '127.0.0.1']],
       ['DRAIN_MS', ['soon', '3s', '-5'], ['0', '3000']],
@@ -58,98 +67,107 @@ describe('a wrong value', () => {
       ['SERVER_ROUTE', ['a.b', 'a;b'], ['web01']],
       [
         'METRICS_TOKEN',
-        ['short', 'with a space in it', 'com acentuação e tudo', `${secret},${secret}`],
-        [secret, `${secret}==`]
+        ['short', 'with a space in it', 'com acentuação e tudo', `${TEST_SECRET},${TEST_SECRET}`],
+        [TEST_SECRET, `${TEST_SECRET}==`]
       ],
       ['CLIENT_HEADERS_MS', ['0', '10s'], ['10000']],
       ['CLIENT_REQUEST_MS', ['0', '-1'], ['30000']],
       ['CLIENT_READ_MS', ['0', 'never'], ['120000']],
-      ['SESSION_SECRET', ['short', `${secret},`, `${secret},x`], [secret, `${secret}, ${secret}2`]]
+      [
+        'SESSION_SECRET',
+        ['short', `${TEST_SECRET},`, `${TEST_SECRET},x`],
+        [TEST_SECRET, `${TEST_SECRET}, ${TEST_SECRET}2`]
+      ]
     ] as const) {
-      for (const value of wrong) {
-        const mistakes = mistakesOf({ [name]: value })
-        assert.equal(mistakes.length, 1, `${name}=${JSON.stringify(value)}: ${mistakes}`)
-        assert.ok(mistakes[0]?.startsWith(`${name}: `), mistakes[0])
-        assert.ok(!mistakes[0]?.includes('\n') && !mistakes[0]?.includes('\r'), 'one line')
+      for (const value of invalidValues) {
+        const errors = getConfigErrors({ [name]: value })
+        assert.equal(errors.length, 1, `${name}=${JSON.stringify(value)}: ${errors}`)
+        assert.ok(errors[0]?.startsWith(`${name}: `), errors[0])
+        assert.ok(!errors[0]?.includes('\n') && !errors[0]?.includes('\r'), 'one line')
       }
-      for (const value of right) assert.deepEqual(mistakesOf({ [name]: value }), [], `${name}=${value}`)
+      for (const value of validValues) assert.deepEqual(getConfigErrors({ [name]: value }), [], `${name}=${value}`)
     }
   })
 
   test('that is wrong for its quotes is told so; where they may be meant, they are a part of it', () => {
-    const given = { DB_HOST: 'db', DB_PORT: '3306', PORT: '5000', DATA_DIR: '/a' }
-    const meant = { DB_USER: 'ana', DB_PW: 'hunter2', SESSION_SECRET: secret }
-    for (const mark of ['"', "'"]) {
-      const inQuotes = (env: object) => Object.fromEntries(Object.entries(env).map(([k, v]) => [k, mark + v + mark]))
-      const mistakes = mistakesOf({ ...inQuotes(given), ...inQuotes(meant) })
-      assert.deepEqual(mistakes.map(line => line.split(':')[0]).sort(), Object.keys(given).sort())
-      for (const line of mistakes) assert.match(line, /^\w+: is in quotes/)
+    const quotesRejected = { DB_HOST: 'db', DB_PORT: '3306', PORT: '5000', DATA_DIR: '/a' }
+    const quotesAllowed = { DB_USER: 'ana', DB_PW: 'hunter2', SESSION_SECRET: TEST_SECRET }
+    for (const quote of ['"', "'"]) {
+      const wrapInQuotes = (env: object) =>
+        Object.fromEntries(Object.entries(env).map(([k, v]) => [k, quote + v + quote]))
+      const errors = getConfigErrors({ ...wrapInQuotes(quotesRejected), ...wrapInQuotes(quotesAllowed) })
+      assert.deepEqual(errors.map(line => line.split(':')[0]).sort(), Object.keys(quotesRejected).sort())
+      for (const line of errors) assert.match(line, /^\w+: is in quotes/)
       // An installation that began so has sessions signed by it.
-      const config = readConfig({ ...given, ...inQuotes(meant) })
-      assert.deepEqual(config.sessionSecrets, [mark + secret + mark])
+      const config = readConfig({ ...quotesRejected, ...wrapInQuotes(quotesAllowed) })
+      assert.deepEqual(config.sessionSecrets, [quote + TEST_SECRET + quote])
     }
   })
 
   test('of a folder is one that only a shell would understand, unless a server has kept its data there', async t => {
     for (const name of ['DATA_DIR', 'FILES_DIR']) {
       assert.match(
-        mistakesOf({ [name]: '~/carrinho' }).join(),
+        getConfigErrors({ [name]: '~/carrinho' }).join(),
         new RegExp(`^${name}: got "~/carrinho", expects a path`)
       )
-      assert.deepEqual(mistakesOf({ [name]: '/home/ana/my lists' }), [])
+      assert.deepEqual(getConfigErrors({ [name]: '/home/ana/my lists' }), [])
     }
-    const before = process.cwd()
-    process.chdir(await tempFolder(t))
-    t.after(() => process.chdir(before))
-    for (const odd of ['~/data', '"data"']) {
-      await mkdir(odd, { recursive: true })
-      assert.deepEqual(mistakesOf({ DATA_DIR: odd }), [])
+    const originalCwd = process.cwd()
+    process.chdir(await createTempFolder(t))
+    t.after(() => process.chdir(originalCwd))
+    for (const path of ['~/data', '"data"']) {
+      await mkdir(path, { recursive: true })
+      assert.deepEqual(getConfigErrors({ DATA_DIR: path }), [])
     }
   })
 
   test('never shows a secret', () => {
-    const hidden = 'hunter2-very-secret'
+    const password = 'hunter2-very-secret'
     for (const env of [
-      { SESSION_SECRET: `${hidden},x` },
-      { PUBLIC_URL: `https://ana:${hidden}@lista.example` },
-      { OIDC_ISSUER: `ana:${hidden}@id.example` },
-      { METRICS_TOKEN: `${hidden} ${hidden}` },
-      { DB_HOST: `mysql://ana:${hidden}@db:99999/carrinho`, SESSION_SECRET: secret },
-      { DB_HOST: `nosql://ana:${hidden}@db/carrinho`, SESSION_SECRET: secret },
-      { DB_HOST: `mysql://ana:${hidden}%zz@db/carrinho`, SESSION_SECRET: secret },
-      { DB_HOST: `mysql://ana:${hidden}@/carrinho`, SESSION_SECRET: secret },
-      { DB_HOST: `mysql://ana:${hidden}@db/carrinho?nonsense=1`, SESSION_SECRET: secret },
-      { DB_HOST: `ana:${hidden}@db`, SESSION_SECRET: secret },
-      { DB_HOST: 'db', DB_PW: hidden, SESSION_SECRET: secret },
-      { DB_HOST: `mysql://ana:${hidden}@db/carrinho` }
+      { SESSION_SECRET: `${password},x` },
+      { PUBLIC_URL: `https://ana:${password}@lista.example` },
+      { OIDC_ISSUER: `ana:${password}@id.example` },
+      { METRICS_TOKEN: `${password} ${password}` },
+      { DB_HOST: `mysql://ana:${password}@db:99999/carrinho`, SESSION_SECRET: TEST_SECRET },
+      { DB_HOST: `nosql://ana:${password}@db/carrinho`, SESSION_SECRET: TEST_SECRET },
+      { DB_HOST: `mysql://ana:${password}%zz@db/carrinho`, SESSION_SECRET: TEST_SECRET },
+      { DB_HOST: `mysql://ana:${password}@/carrinho`, SESSION_SECRET: TEST_SECRET },
+      { DB_HOST: `mysql://ana:${password}@db/carrinho?nonsense=1`, SESSION_SECRET: TEST_SECRET },
+      { DB_HOST: `ana:${password}@db`, SESSION_SECRET: TEST_SECRET },
+      { DB_HOST: 'db', DB_PW: password, SESSION_SECRET: TEST_SECRET },
+      { DB_HOST: `mysql://ana:${password}@db/carrinho` }
     ] as Env[]) {
-      const mistakes = mistakesOf(env)
-      assert.ok(mistakes.length > 0, JSON.stringify(env))
-      assert.ok(!mistakes.join('\n').includes(hidden), mistakes.join('\n'))
+      const errors = getConfigErrors(env)
+      assert.ok(errors.length > 0, JSON.stringify(env))
+      assert.ok(!errors.join('\n').includes(password), errors.join('\n'))
     }
   })
 
-  test('shows no secret of it where the start ends', ownProcess, async () => {
-    const hidden = 'hunter2-very-secret'
-    const { code, stdout, stderr } = await cli(['serve'], { DB_HOST: `mysql://ana:${hidden}@db:99999/carrinho` })
+  test('shows no secret of it where the start ends', needsOwnProcess, async () => {
+    const password = 'hunter2-very-secret'
+    const { code, stdout, stderr } = await runCli(['serve'], { DB_HOST: `mysql://ana:${password}@db:99999/carrinho` })
     assert.equal(code, 2)
-    assert.ok(!`${stdout}${stderr}`.includes(hidden))
+    assert.ok(!`${stdout}${stderr}`.includes(password))
   })
 
-  test('an address that is none to listen on ends the start with a line, not a stack trace', ownProcess, async t => {
-    const DATA_DIR = await tempFolder(t)
-    // The first wants a zone, the second is of documentation, the third is nobody's.
-    for (const HOST of ['fe80::1', '192.0.2.77', 'carrinho.invalid']) {
-      const { code, stderr } = await cli(['serve'], { DATA_DIR, HOST, PORT: '0' })
-      assert.equal(code, 2, stderr)
-      assert.match(stderr, /^HOST: .+\n$/)
+  test(
+    'an address that is none to listen on ends the start with a line, not a stack trace',
+    needsOwnProcess,
+    async t => {
+      const DATA_DIR = await createTempFolder(t)
+      // The first wants a zone, the second is of documentation, the third is nobody's.
+      for (const HOST of ['fe80::1', '192.0.2.77', 'carrinho.invalid']) {
+        const { code, stderr } = await runCli(['serve'], { DATA_DIR, HOST, PORT: '0' })
+        assert.equal(code, 2, stderr)
+        assert.match(stderr, /^HOST: .+\n$/)
+      }
     }
-  })
+  )
 
-  test('a port in use ends the start with a line, not a stack trace', ownProcess, async t => {
-    const folder = await tempFolder(t)
+  test('a port in use ends the start with a line, not a stack trace', needsOwnProcess, async t => {
+    const folder = await createTempFolder(t)
     const first = await startServer(t, { DATA_DIR: join(folder, 'a') })
-    const second = await cli(['serve'], { DATA_DIR: join(folder, 'b'), HOST: '127.0.0.1', PORT: String(first.port) })
+    const second = await runCli(['serve'], { DATA_DIR: join(folder, 'b'), HOST: '127.0.0.1', PORT: String(first.port) })
     assert.ok(second.code !== 0 && second.code !== null)
     assert.match(`${second.stdout}${second.stderr}`, new RegExp(String(first.port)))
     assert.doesNotMatch(second.stderr, /^\s+at /m)
@@ -159,7 +177,7 @@ describe('a wrong value', () => {
 describe('without any variable', () => {
   test('it is embedded, open, and listens on 5000 on every address', () => {
     const config = readConfig({})
-    const shown: Partial<Config> = {
+    const defaults: Partial<Config> = {
       host: config.host,
       port: config.port,
       signup: config.signup,
@@ -171,7 +189,7 @@ describe('without any variable', () => {
       clientLimits: config.clientLimits,
       metricsToken: config.metricsToken
     }
-    assert.deepEqual(shown, {
+    assert.deepEqual(defaults, {
       host: '0.0.0.0',
       port: 5000,
       signup: 'open',
@@ -188,9 +206,9 @@ describe('without any variable', () => {
 
   test(
     'the address is printed, and the data folder and its secret are made for the owner only',
-    ownProcess,
+    needsOwnProcess,
     async t => {
-      const folder = join(await tempFolder(t), 'deep', 'data')
+      const folder = join(await createTempFolder(t), 'deep', 'data')
       const port = await freePort()
       const server = await startServer(t, { DATA_DIR: folder, PORT: String(port), HOST: '0.0.0.0' })
       await eventually(() =>

@@ -1,25 +1,25 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { decodeFile } from '../../../src/lists/import-export/parsers/decode.ts'
-import { MAX_FILE } from '../../../src/lists/import-export/types.ts'
+import { MAX_IMPORT_SIZE } from '../../../src/lists/import-export/types.ts'
 
 const text = 'Artigo;Preço\r\nPão;1 €\r\nAçúcar “fino”;2 €'
-const swapped = (bytes: Buffer) => Buffer.from(bytes).swap16()
-const wide = Buffer.from(text, 'utf16le')
+const swapBytes = (bytes: Buffer) => Buffer.from(bytes).swap16()
+const utf16 = Buffer.from(text, 'utf16le')
 
 describe('a file’s bytes', () => {
   test('become text, however Windows, Macs and spreadsheets save it', async () => {
     const windows = Buffer.from(
-      text.replace(/[€“”]/g, sign => ({ '€': '\x80', '“': '\x93', '”': '\x94' })[sign] ?? ''),
+      text.replace(/[€“”]/g, char => ({ '€': '\x80', '“': '\x93', '”': '\x94' })[char] ?? ''),
       'latin1'
     )
     for (const [name, bytes] of Object.entries({
       'UTF-8': Buffer.from(text),
       'UTF-8 with a mark': Buffer.from(`\ufeff${text}`),
-      'UTF-16': Buffer.concat([Buffer.from([0xff, 0xfe]), wide]),
-      'UTF-16, the other way': Buffer.concat([Buffer.from([0xfe, 0xff]), swapped(wide)]),
-      'UTF-16 without a mark': wide,
-      'UTF-16, the other way without a mark': swapped(wide),
+      'UTF-16': Buffer.concat([Buffer.from([0xff, 0xfe]), utf16]),
+      'UTF-16, the other way': Buffer.concat([Buffer.from([0xfe, 0xff]), swapBytes(utf16)]),
+      'UTF-16 without a mark': utf16,
+      'UTF-16, the other way without a mark': swapBytes(utf16),
       'Windows-1252': windows
     })) {
       assert.deepEqual(await decodeFile(bytes), { text }, name)
@@ -27,26 +27,26 @@ describe('a file’s bytes', () => {
   })
 
   test('become text also as Excel saves it for MS-DOS and for a Mac, and with a byte that does not belong there', async () => {
-    const saved = (bytes: string) => decodeFile(Buffer.from(bytes, 'latin1'))
-    assert.deepEqual(await saved('P\xc6o;A\x87\xa3car;Caf\x82'), { text: 'Pão;Açúcar;Café' })
-    assert.deepEqual(await saved('P\x8bo;A\x8d\x9ccar;Caf\x8e'), { text: 'Pão;Açúcar;Café' })
+    const decodeBytes = (bytes: string) => decodeFile(Buffer.from(bytes, 'latin1'))
+    assert.deepEqual(await decodeBytes('P\xc6o;A\x87\xa3car;Caf\x82'), { text: 'Pão;Açúcar;Café' })
+    assert.deepEqual(await decodeBytes('P\x8bo;A\x8d\x9ccar;Caf\x8e'), { text: 'Pão;Açúcar;Café' })
     assert.deepEqual(await decodeFile(Buffer.concat([Buffer.from('Pão;Açúcar;'), Buffer.from([0xe9])])), {
       text: 'Pão;Açúcar;\ufffd'
     })
   })
 
   test('that are none are refused with what they are', async () => {
-    for (const [key, start] of Object.entries({
+    for (const [key, magicBytes] of Object.entries({
       'file.pdf': '%PDF-1.7\n',
       'file.picture': '\x89PNG\r\n\x1a\n',
       'file.sheet': '\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1',
       'file.zip': 'PK\x03\x04\x14\0\0\0\0\0lista.txt',
       'file.unknown': '\x7fELF\x02\x01\x01\0\0\0'
     })) {
-      assert.deepEqual(await decodeFile(Buffer.from(start, 'latin1')), { why: { key } })
+      assert.deepEqual(await decodeFile(Buffer.from(magicBytes, 'latin1')), { why: { key } })
     }
     assert.deepEqual(await decodeFile(Buffer.from('')), { why: { key: 'file.empty' } })
-    assert.deepEqual(await decodeFile(Buffer.alloc(MAX_FILE + 1, 'a')), {
+    assert.deepEqual(await decodeFile(Buffer.alloc(MAX_IMPORT_SIZE + 1, 'a')), {
       why: { key: 'file.tooLarge', params: { max: 5 } }
     })
   })

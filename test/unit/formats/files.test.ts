@@ -3,10 +3,10 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, test } from 'node:test'
 import { decodeFile } from '../../../src/lists/import-export/parsers/decode.ts'
-import { root } from '../../helper.ts'
-import { read, shown, told } from './parse-helpers.ts'
+import { REPO_ROOT } from '../../helper.ts'
+import { formatItems, formatRemarks, parseOrFail } from './parse-helpers.ts'
 
-const folder = join(root, 'test/unit/formats/files')
+const folder = join(REPO_ROOT, 'test/unit/formats/files')
 
 const mealie = [': 2 apples (Produce)', ': 1.5 kg potatoes (Produce)', ': 1 milk (Dairy)', ': 1 batteries']
 const tandoor = [': 2 l Milk (Dairy)', ': 1.5 kg Cheese (Dairy)', ': 1 Batteries']
@@ -62,9 +62,9 @@ describe('a file', () => {
     test(`is read whole: ${name}`, async () => {
       const decoded = await decodeFile(readFileSync(join(folder, name)))
       assert.ok('text' in decoded, JSON.stringify(decoded))
-      const file = read(decoded.text)
-      assert.deepEqual(shown(file), items)
-      assert.deepEqual(told([...file.unread, ...file.doubts]), remarks)
+      const file = parseOrFail(decoded.text)
+      assert.deepEqual(formatItems(file), items)
+      assert.deepEqual(formatRemarks([...file.unread, ...file.doubts]), remarks)
     })
   }
 
@@ -75,7 +75,7 @@ describe('a file', () => {
   test('of products and recipes is no list', () => {
     const products = { items: [{ name: 'Leite', icon: 'milk' }] }
     for (const json of [products, { recipes: [{ name: 'Bolo', items: [] }] }]) {
-      assert.throws(() => read(JSON.stringify(json)), /file.products/)
+      assert.throws(() => parseOrFail(JSON.stringify(json)), /file.products/)
     }
   })
 })

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { readLists } from '../../../src/lists/import-export/parsers/parse.ts'
-import { isQuantity, MAX_UNIT } from '../../../src/lists/items/quantity.ts'
-import { MAX_NOTE } from '../../../src/lists/quick-entry/entries.ts'
-import { MAX_NAME } from '../../../src/lists/schema.ts'
-import { isVisible, lengthOf, MAX_TEXT } from '../../../src/shared/text.ts'
+import { parseLists } from '../../../src/lists/import-export/parsers/parse.ts'
+import { isValidQuantity, MAX_UNIT_LENGTH } from '../../../src/lists/items/quantity.ts'
+import { MAX_NOTE_LENGTH } from '../../../src/lists/quick-entry/entries.ts'
+import { MAX_LIST_NAME_LENGTH } from '../../../src/lists/schema.ts'
+import { countCodePoints, hasVisibleCharacters, MAX_TEXT_LENGTH } from '../../../src/shared/text.ts'
 import { fc } from '../../helper/fast-check.ts'
-import { cases } from '../../helper/quick-run.ts'
+import { scaledCaseCount } from '../../helper/quick-run.ts'
 
 /** `W` is a word of its own each time. */
 const shapes = {
@@ -23,12 +23,12 @@ const headers = [
   'Lista;Qtd;Produto;Unidade\n',
   'sep=;\nArtigo;Unidade;Loja;Modelo\n'
 ]
-const linesOf = (kind: keyof typeof shapes) =>
+const arbitraryLines = (kind: keyof typeof shapes) =>
   fc.array(fc.constantFrom(...shapes[kind].split('|')), { minLength: 1, maxLength: 8 })
-const written = fc
+const arbitraryFile = fc
   .oneof(
-    linesOf('text').map(lines => lines.join('\n')),
-    fc.tuple(fc.constantFrom(...headers), linesOf('table')).map(([header, lines]) => header + lines.join('\n'))
+    arbitraryLines('text').map(lines => lines.join('\n')),
+    fc.tuple(fc.constantFrom(...headers), arbitraryLines('table')).map(([header, lines]) => header + lines.join('\n'))
   )
   .chain(shape =>
     fc
@@ -38,16 +38,16 @@ const written = fc
 
 test('no word of a file is lost: each is in a list, or in what is said of the file', () => {
   fc.assert(
-    fc.property(written, text => {
-      const file = readLists(text)
+    fc.property(arbitraryFile, text => {
+      const file = parseLists(text)
       if ('why' in file) return
-      const kept = JSON.stringify(file)
+      const serialised = JSON.stringify(file)
       // What is said of a long text has its beginning.
-      if (kept.includes('…')) return
+      if (serialised.includes('…')) return
       for (const [word] of text.matchAll(/[bcfjnpqrtvz]{4,8}/g))
-        assert.ok(kept.includes(word), `${word} of ${text}\n${kept}`)
+        assert.ok(serialised.includes(word), `${word} of ${text}\n${serialised}`)
     }),
-    { numRuns: cases(5000) }
+    { numRuns: scaledCaseCount(5000) }
   )
 })
 
@@ -57,23 +57,31 @@ test('any text gives lists within their limits, or is refused', () => {
       '|'
     )
   )
-  const anything = fc.oneof(
+  const arbitraryText = fc.oneof(
     fc.string({ unit: 'binary', maxLength: 200 }),
     fc.array(piece, { maxLength: 30 }).map(pieces => pieces.join('')),
     fc.json().filter(json => json.length < 2000)
   )
   fc.assert(
-    fc.property(anything, text => {
-      const file = readLists(text)
+    fc.property(arbitraryText, text => {
+      const file = parseLists(text)
       if ('why' in file) return
       for (const { name, items } of file.lists) {
-        assert.ok(lengthOf(name) <= MAX_NAME)
+        assert.ok(countCodePoints(name) <= MAX_LIST_NAME_LENGTH)
         for (const { type, thousandths, unit, shop, note } of items) {
-          assert.ok(isVisible(type) && lengthOf(type) <= MAX_TEXT && lengthOf(shop) <= MAX_TEXT)
-          assert.ok(isQuantity(thousandths) && lengthOf(unit) <= MAX_UNIT && lengthOf(note) <= MAX_NOTE)
+          assert.ok(
+            hasVisibleCharacters(type) &&
+              countCodePoints(type) <= MAX_TEXT_LENGTH &&
+              countCodePoints(shop) <= MAX_TEXT_LENGTH
+          )
+          assert.ok(
+            isValidQuantity(thousandths) &&
+              countCodePoints(unit) <= MAX_UNIT_LENGTH &&
+              countCodePoints(note) <= MAX_NOTE_LENGTH
+          )
         }
       }
     }),
-    { numRuns: cases(5000) }
+    { numRuns: scaledCaseCount(5000) }
   )
 })

@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict'
-import { readLists } from '../../../src/lists/import-export/parsers/parse.ts'
-import type { ReadFile, ReadOptions, Remark } from '../../../src/lists/import-export/types.ts'
+import { parseLists } from '../../../src/lists/import-export/parsers/parse.ts'
+import type { ImportOptions, ImportRemark, ParsedFile } from '../../../src/lists/import-export/types.ts'
 
-export function read(text: string, options?: ReadOptions): ReadFile {
-  const file = readLists(text, options)
+export function parseOrFail(text: string, options?: ImportOptions): ParsedFile {
+  const file = parseLists(text, options)
   assert.ok('lists' in file, JSON.stringify(file))
   return file
 }
 
 /** Lists as lines: `Festa: 2 kg batatas @Lidl (nota) ✓`. */
-export const shown = ({ lists }: ReadFile): string[] =>
+export const formatItems = ({ lists }: ParsedFile): string[] =>
   lists.flatMap(({ name, items }) =>
     items.map(({ type, thousandths, unit, shop, note, done }) =>
       [
@@ -27,4 +27,5 @@ export const shown = ({ lists }: ReadFile): string[] =>
   )
 
 /** Remarks as lines: `3 file.noName`. */
-export const told = (remarks: Remark[]): string[] => remarks.map(({ line, why }) => `${line ?? ''} ${why.key}`.trim())
+export const formatRemarks = (remarks: ImportRemark[]): string[] =>
+  remarks.map(({ line, why }) => `${line ?? ''} ${why.key}`.trim())

@@ -1,39 +1,39 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { type Language, languages } from '../../../src/i18n/index.ts'
-import { readLists } from '../../../src/lists/import-export/parsers/parse.ts'
-import type { FileItem, FileList } from '../../../src/lists/import-export/types.ts'
-import { type FileFormat, fileFormats, writeLists } from '../../../src/lists/import-export/writers/write.ts'
-import { MAX_QUANTITY, ONE, readUnit, unitFor } from '../../../src/lists/items/quantity.ts'
-import { hasControl, isVisible, withoutUnseen } from '../../../src/shared/text.ts'
+import { type Language, SUPPORTED_LANGUAGES } from '../../../src/i18n/index.ts'
+import { parseLists } from '../../../src/lists/import-export/parsers/parse.ts'
+import type { ItemData, ListData } from '../../../src/lists/import-export/types.ts'
+import { EXPORT_FORMATS, type ExportFormat, serializeLists } from '../../../src/lists/import-export/writers/write.ts'
+import { inflectUnit, MAX_QUANTITY, parseUnitField, QUANTITY_SCALE } from '../../../src/lists/items/quantity.ts'
+import { hasControlCharacters, hasVisibleCharacters, stripInvisible } from '../../../src/shared/text.ts'
 import { fc } from '../../helper/fast-check.ts'
-import { cases } from '../../helper/quick-run.ts'
+import { scaledCaseCount } from '../../helper/quick-run.ts'
 
-const item = (type: string, more: Partial<FileItem> = {}): FileItem => ({
+const item = (type: string, overrides: Partial<ItemData> = {}): ItemData => ({
   type,
-  thousandths: ONE,
+  thousandths: QUANTITY_SCALE,
   ...{ unit: '', shop: '', note: '', done: false },
-  ...more
+  ...overrides
 })
-const list = (name: string, items: FileItem[] = [], isTemplate = false): FileList => ({ name, isTemplate, items })
+const list = (name: string, items: ItemData[] = [], isTemplate = false): ListData => ({ name, isTemplate, items })
 
 /** Markdown has units as one says them: `1 lata`, `2 latas`. */
-const asWritten = (lists: FileList[], format: FileFormat): FileList[] =>
+const asWritten = (lists: ListData[], format: ExportFormat): ListData[] =>
   format !== 'md'
     ? lists
-    : lists.map(one => ({
-        ...one,
-        items: one.items.map(it => ({ ...it, unit: unitFor(it.thousandths, it.unit) }))
+    : lists.map(fileList => ({
+        ...fileList,
+        items: fileList.items.map(fileItem => ({ ...fileItem, unit: inflectUnit(fileItem.thousandths, fileItem.unit) }))
       }))
 
-function assertComesBack(lists: FileList[], format: FileFormat, language: Language): void {
-  const file = writeLists(lists, format, language)
+function assertRoundTrips(lists: ListData[], format: ExportFormat, language: Language): void {
+  const file = serializeLists(lists, format, language)
   const expected = { lists: asWritten(lists, format), unread: [], doubts: [] }
-  assert.deepEqual(readLists(file), expected, `${format} ${language}\n${file}`)
+  assert.deepEqual(parseLists(file), expected, `${format} ${language}\n${file}`)
 }
 
 test('what was written comes back unchanged, whatever things are called', () => {
-  const odd = [
+  const trickyLists = [
     list('Semana', [
       item('Laranjas', { thousandths: 1500, unit: 'kg', shop: 'Mercado', note: 'sem caroço\n\ndoces' }),
       item('# Lidl'),
@@ -59,9 +59,10 @@ test('what was written comes back unchanged, whatever things are called', () => 
     list('Vazia'),
     list('')
   ]
-  for (const format of fileFormats) {
-    for (const language of languages) {
-      for (const lists of [odd, [list('Só uma', [item('pão')])], [list('')]]) assertComesBack(lists, format, language)
+  for (const format of EXPORT_FORMATS) {
+    for (const language of SUPPORTED_LANGUAGES) {
+      for (const lists of [trickyLists, [list('Só uma', [item('pão')])], [list('')]])
+        assertRoundTrips(lists, format, language)
     }
   }
 })
@@ -74,19 +75,21 @@ test('what was written comes back unchanged, whatever it holds', () => {
   )
   const line = fc
     .oneof(
-      fc.array(piece, { minLength: 1, maxLength: 6 }).chain(all => fc.constantFrom(all.join(' '), all.join(''))),
+      fc
+        .array(piece, { minLength: 1, maxLength: 6 })
+        .chain(pieces => fc.constantFrom(pieces.join(' '), pieces.join(''))),
       fc.string({ unit: 'binary', minLength: 1, maxLength: 40 }),
       fc.string({ minLength: 1, maxLength: 40 })
     )
-    .map(text => withoutUnseen(text).trim())
-    .filter(text => isVisible(text) && !hasControl(text))
-  const anyItem: fc.Arbitrary<FileItem> = fc.record(
+    .map(text => stripInvisible(text).trim())
+    .filter(text => hasVisibleCharacters(text) && !hasControlCharacters(text))
+  const anyItem: fc.Arbitrary<ItemData> = fc.record(
     {
       type: line,
-      thousandths: fc.oneof(fc.constant(ONE), fc.integer({ min: 1, max: MAX_QUANTITY * ONE })),
+      thousandths: fc.oneof(fc.constant(QUANTITY_SCALE), fc.integer({ min: 1, max: MAX_QUANTITY * QUANTITY_SCALE })),
       unit: fc.oneof(
         fc.constantFrom('', 'kg', 'g', 'l', 'ml', 'pacotes', 'fl oz'),
-        fc.stringMatching(/^[a-zç][a-z.]{0,11}$/).filter(unit => readUnit(unit).value === unit)
+        fc.stringMatching(/^[a-zç][a-z.]{0,11}$/).filter(unit => parseUnitField(unit).value === unit)
       ),
       shop: fc.oneof(fc.constantFrom('', 'Lidl', 'Lidl, Aldi'), line),
       note: fc.oneof(
@@ -106,7 +109,15 @@ test('what was written comes back unchanged, whatever it holds', () => {
     { noNullPrototype: true }
   )
   const anyLists = fc.array(anyList, { minLength: 1, maxLength: 4 })
-  fc.assert(fc.property(anyLists, fc.constantFrom(...fileFormats), fc.constantFrom(...languages), assertComesBack), {
-    numRuns: cases(2000)
-  })
+  fc.assert(
+    fc.property(
+      anyLists,
+      fc.constantFrom(...EXPORT_FORMATS),
+      fc.constantFrom(...SUPPORTED_LANGUAGES),
+      assertRoundTrips
+    ),
+    {
+      numRuns: scaledCaseCount(2000)
+    }
+  )
 })

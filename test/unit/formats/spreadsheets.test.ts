@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { languages, translator } from '../../../src/i18n/index.ts'
-import { read, shown, told } from './parse-helpers.ts'
+import { getTranslatorForLanguage, SUPPORTED_LANGUAGES } from '../../../src/i18n/index.ts'
+import { formatItems, formatRemarks, parseOrFail } from './parse-helpers.ts'
 
 const rows = (...lines: string[]) => lines.join('\r\n')
 
 describe('a spreadsheet', () => {
   test('is read as Excel saves it in Portugal, with a title and empty rows, and columns that nobody expects', () => {
-    const file = read(
+    const file = parseOrFail(
       rows(
         'Compras de sábado;;;;',
         ';;;;',
@@ -18,7 +18,7 @@ describe('a spreadsheet', () => {
         ';"Pão ""de forma""";;;'
       )
     )
-    assert.deepEqual(shown(file), [
+    assert.deepEqual(formatItems(file), [
       'Compras de sábado: 6 Leite @Lidl (Preço: 0,89) ✓',
       'Compras de sábado: 1.5 kg Laranjas @Mercado',
       'Compras de sábado: 1 Pão "de forma"'
@@ -33,39 +33,39 @@ describe('a spreadsheet', () => {
       rows('sep=;', 'Tienda;Artículo;Cantidad', 'Mercado;Naranjas;1,5 kg', ';Leche;2'),
       'Item\tQty\tWhere\nNaranjas\t1.5 kg\tMercado\nLeche\t2\t'
     ]) {
-      assert.deepEqual(shown(read(text)), [': 1.5 kg Naranjas @Mercado', ': 2 Leche'], text)
+      assert.deepEqual(formatItems(parseOrFail(text)), [': 1.5 kg Naranjas @Mercado', ': 2 Leche'], text)
     }
   })
 
   test('may have one column that is known, and others of its own', () => {
-    assert.deepEqual(shown(read('Artigo;Cor;Mesa\nBalões;azul;2')), [': 1 Balões (Cor: azul; Mesa: 2)'])
-    assert.deepEqual(shown(read('Artigo\nBalões\n2 kg gelo')), [': 1 Balões', ': 2 kg gelo'])
+    assert.deepEqual(formatItems(parseOrFail('Artigo;Cor;Mesa\nBalões;azul;2')), [': 1 Balões (Cor: azul; Mesa: 2)'])
+    assert.deepEqual(formatItems(parseOrFail('Artigo\nBalões\n2 kg gelo')), [': 1 Balões', ': 2 kg gelo'])
   })
 
   test('needs no header', () => {
-    assert.deepEqual(shown(read('Milk,2,Tesco\nBread,1,Tesco\nEggs,12,\n')), [
+    assert.deepEqual(formatItems(parseOrFail('Milk,2,Tesco\nBread,1,Tesco\nEggs,12,\n')), [
       ': 2 Milk @Tesco',
       ': 1 Bread @Tesco',
       ': 12 Eggs'
     ])
-    assert.deepEqual(shown(read('2;kg;Batatas\n6;;Ovos\n')), [': 2 kg Batatas', ': 6 Ovos'])
+    assert.deepEqual(formatItems(parseOrFail('2;kg;Batatas\n6;;Ovos\n')), [': 2 kg Batatas', ': 6 Ovos'])
   })
 
   test('is read also where each row was saved as one cell', () => {
-    assert.deepEqual(shown(read('"Artigo;Quantidade;Nota"\n"Pão;2;""de forma"""')), [': 2 Pão (de forma)'])
-    assert.deepEqual(shown(read('"Leite, meio gordo"\n"Pão, de forma"')), [
+    assert.deepEqual(formatItems(parseOrFail('"Artigo;Quantidade;Nota"\n"Pão;2;""de forma"""')), [': 2 Pão (de forma)'])
+    assert.deepEqual(formatItems(parseOrFail('"Leite, meio gordo"\n"Pão, de forma"')), [
       ': 1 Leite, meio gordo',
       ': 1 Pão, de forma'
     ])
   })
 
   test('has rows named that are longer than its header, as where a decimal comma stands between commas', () => {
-    const file = read('Artigo,Quantidade,Loja\nSal,1,Lidl\nPão,1,5,Aldi')
-    assert.deepEqual(told(file.doubts), ['3 file.moreCells'])
+    const file = parseOrFail('Artigo,Quantidade,Loja\nSal,1,Lidl\nPão,1,5,Aldi')
+    assert.deepEqual(formatRemarks(file.doubts), ['3 file.moreCells'])
   })
 
   test('has its items on the lists that it names, in whatever order', () => {
-    assert.deepEqual(shown(read('Lista;Artigo\nFesta;Balões\nCasa;Sal\nFesta;Bolo')), [
+    assert.deepEqual(formatItems(parseOrFail('Lista;Artigo\nFesta;Balões\nCasa;Sal\nFesta;Bolo')), [
       'Festa: 1 Balões',
       'Festa: 1 Bolo',
       'Casa: 1 Sal'
@@ -73,24 +73,24 @@ describe('a spreadsheet', () => {
   })
 
   test('names the rows without an item by their numbers, and loses nothing that a row says', () => {
-    const file = read('Artigo;Quantidade;Comprado\nPão;muito;talvez\n;3;\n"Leite\nmeio gordo";0;x')
-    assert.deepEqual(shown(file), [
+    const file = parseOrFail('Artigo;Quantidade;Comprado\nPão;muito;talvez\n;3;\n"Leite\nmeio gordo";0;x')
+    assert.deepEqual(formatItems(file), [
       ': 1 Pão (Quantidade: muito; Comprado: talvez)',
       ': 1 Leite meio gordo (Quantidade: 0) ✓'
     ])
-    assert.deepEqual(told(file.unread), ['3 file.noName'])
-    assert.deepEqual(told(file.doubts), ['2 file.quantity', '2 file.tick', '4 file.quantity'])
+    assert.deepEqual(formatRemarks(file.unread), ['3 file.noName'])
+    assert.deepEqual(formatRemarks(file.doubts), ['2 file.quantity', '2 file.tick', '4 file.quantity'])
   })
 
   test('may stand between the strokes of Markdown, and end with its sum', () => {
-    const file = read('Aqui está:\n```csv\nArtigo,Quantidade\nSal,1\nOvos,6\nTotal,7\n```')
-    assert.deepEqual(shown(file), ['Aqui está: 1 Sal', 'Aqui está: 6 Ovos'])
-    assert.deepEqual(told(file.unread), ['6 file.aside'])
+    const file = parseOrFail('Aqui está:\n```csv\nArtigo,Quantidade\nSal,1\nOvos,6\nTotal,7\n```')
+    assert.deepEqual(formatItems(file), ['Aqui está: 1 Sal', 'Aqui está: 6 Ovos'])
+    assert.deepEqual(formatRemarks(file.unread), ['6 file.aside'])
   })
 
   test('has thousands and decimals as its other rows suggest, and asks where they do not', () => {
     const amounts = (text: string, decimal?: 'point' | 'comma') => {
-      const file = read(`Artigo\tQuantidade\n${text}`, decimal && { decimal })
+      const file = parseOrFail(`Artigo\tQuantidade\n${text}`, decimal && { decimal })
       return [
         file.lists.flatMap(({ items }) => items.map(({ thousandths }) => thousandths / 1000)),
         file.doubts.length,
@@ -107,25 +107,25 @@ describe('a spreadsheet', () => {
   })
 
   test('may tick with a cross, unless it crosses out with it', () => {
-    const done = (...cells: string[]) => {
-      const file = read(`Artigo;Feito\n${cells.map(cell => `Sal;${cell}`).join('\n')}`)
-      return [file.lists[0]?.items.map(it => it.done), file.doubts.length]
+    const ticks = (...cells: string[]) => {
+      const file = parseOrFail(`Artigo;Feito\n${cells.map(cell => `Sal;${cell}`).join('\n')}`)
+      return [file.lists[0]?.items.map(item => item.done), file.doubts.length]
     }
-    assert.deepEqual(done('x', '', 'X'), [[true, false, true], 0])
-    assert.deepEqual(done('✓', 'x', ''), [[true, false, false], 1])
-    assert.deepEqual(done('1', '0', '03/04/2026'), [[true, false, true], 0])
-    assert.deepEqual(done('☑', '☐', 'não'), [[true, false, false], 0])
+    assert.deepEqual(ticks('x', '', 'X'), [[true, false, true], 0])
+    assert.deepEqual(ticks('✓', 'x', ''), [[true, false, false], 1])
+    assert.deepEqual(ticks('1', '0', '03/04/2026'), [[true, false, true], 0])
+    assert.deepEqual(ticks('☑', '☐', 'não'), [[true, false, false], 0])
   })
 
   test('of ours is known by its columns in each language', () => {
-    for (const t of languages.map(translator)) {
-      const names = (['name', 'shop', 'list', 'done'] as const).map(it => t(`file.column.${it}`))
-      assert.deepEqual(shown(read(`${names.join(';')}\nSal;Lidl;Casa;x`)), ['Casa: 1 Sal @Lidl ✓'])
+    for (const t of SUPPORTED_LANGUAGES.map(getTranslatorForLanguage)) {
+      const names = (['name', 'shop', 'list', 'done'] as const).map(column => t(`file.column.${column}`))
+      assert.deepEqual(formatItems(parseOrFail(`${names.join(';')}\nSal;Lidl;Casa;x`)), ['Casa: 1 Sal @Lidl ✓'])
     }
   })
 
   test('makes no template of a list whose column for that says no', () => {
-    const { lists } = read('Artigo;Lista;Modelo\nsal;Casa;não\npão;Casa;FALSE\nbolo;Festa;x')
+    const { lists } = parseOrFail('Artigo;Lista;Modelo\nsal;Casa;não\npão;Casa;FALSE\nbolo;Festa;x')
     assert.deepEqual(
       lists.map(({ isTemplate }) => isTemplate),
       [false, true]
@@ -133,6 +133,6 @@ describe('a spreadsheet', () => {
   })
 
   test('takes “Total” for an item where its row names a list, as in our own files', () => {
-    assert.deepEqual(shown(read('Artigo;Quantidade;Lista\nTotal;2;Casa\nTotal;2;')), ['Casa: 2 Total'])
+    assert.deepEqual(formatItems(parseOrFail('Artigo;Quantidade;Lista\nTotal;2;Casa\nTotal;2;')), ['Casa: 2 Total'])
   })
 })

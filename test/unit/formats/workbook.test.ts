@@ -5,13 +5,13 @@ import { describe, test } from 'node:test'
 import { type CellValue, writeXlsx } from 'hucre/xlsx'
 import { decodeFile } from '../../../src/lists/import-export/parsers/decode.ts'
 import { MAX_ITEMS } from '../../../src/lists/items/schema.ts'
-import { root } from '../../helper.ts'
-import { read, shown, told } from './parse-helpers.ts'
+import { REPO_ROOT } from '../../helper.ts'
+import { formatItems, formatRemarks, parseOrFail } from './parse-helpers.ts'
 
 async function readWorkbook(...sheets: { name: string; rows: CellValue[][]; hidden?: boolean }[]) {
   const decoded = await decodeFile(await writeXlsx({ sheets }))
   assert.ok('text' in decoded, JSON.stringify(decoded))
-  return read(decoded.text)
+  return parseOrFail(decoded.text)
 }
 
 describe('a workbook', () => {
@@ -34,36 +34,41 @@ describe('a workbook', () => {
         hidden: true
       }
     )
-    assert.deepEqual(shown(file), [': 1.125 Sal', 'Festa: 1 Balões', 'Festa: 2 kg gelo', 'Festa: 1 Pão "de forma"'])
+    assert.deepEqual(formatItems(file), [
+      ': 1.125 Sal',
+      'Festa: 1 Balões',
+      'Festa: 2 kg gelo',
+      'Festa: 1 Pão "de forma"'
+    ])
     assert.deepEqual(file.doubts, [])
   })
 
   test('has rows at the numbers that the spreadsheet shows, and no quantity where it made a day of it', async () => {
     const rows = [[], ['Artigo', 'Quantidade', 'Feito'], [], ['Sal', new Date('2026-02-01'), true], [null, 3]]
     const file = await readWorkbook({ name: 'Casa', rows })
-    assert.deepEqual(shown(file), ['Casa: 1 Sal (Quantidade: 2026-02-01) ✓'])
-    assert.deepEqual(told([...file.unread, ...file.doubts]), ['5 file.noName', '4 file.quantity'])
+    assert.deepEqual(formatItems(file), ['Casa: 1 Sal (Quantidade: 2026-02-01) ✓'])
+    assert.deepEqual(formatRemarks([...file.unread, ...file.doubts]), ['5 file.noName', '4 file.quantity'])
   })
 
   test('that is damaged, too long, or would unpack to more than it says is refused', async () => {
-    const bytes = readFileSync(join(root, 'test/unit/formats/files/workbook.xlsx'))
+    const bytes = readFileSync(join(REPO_ROOT, 'test/unit/formats/files/workbook.xlsx'))
     const entry = bytes.indexOf('PK\x01\x02', 'latin1')
-    const claiming = (size: number) => {
+    const withDeclaredSize = (size: number) => {
       const copy = Buffer.from(bytes)
       copy.writeUInt32LE(size, entry + 24)
       return copy
     }
     const rows = Array.from({ length: MAX_ITEMS + 200 }, () => ['Sal'])
-    const many = { why: { key: 'file.tooMany', params: { max: MAX_ITEMS } } }
-    assert.deepEqual(await decodeFile(claiming(1_000_000_000)), many)
-    assert.deepEqual(await decodeFile(await writeXlsx({ sheets: [{ name: 'Casa', rows }] })), many)
+    const tooMany = { why: { key: 'file.tooMany', params: { max: MAX_ITEMS } } }
+    assert.deepEqual(await decodeFile(withDeclaredSize(1_000_000_000)), tooMany)
+    assert.deepEqual(await decodeFile(await writeXlsx({ sheets: [{ name: 'Casa', rows }] })), tooMany)
     assert.deepEqual(await decodeFile(bytes.subarray(0, bytes.length / 2)), { why: { key: 'file.zip' } })
     assert.deepEqual(await decodeFile(bytes.subarray(0, bytes.length - 30)), { why: { key: 'file.sheet' } })
   })
 
   test('that is small, but has very many sheets or repeats a long text, is refused', async () => {
-    const many = Array.from({ length: 51 }, (_, index) => ({ name: `Casa ${index}`, rows: [['Sal']] }))
+    const manySheets = Array.from({ length: 51 }, (_, index) => ({ name: `Casa ${index}`, rows: [['Sal']] }))
     const repeating = [{ name: 'Casa', rows: Array.from({ length: 400 }, () => ['sal '.repeat(4000)]) }]
-    for (const sheets of [many, repeating]) assert.ok('why' in (await decodeFile(await writeXlsx({ sheets }))))
+    for (const sheets of [manySheets, repeating]) assert.ok('why' in (await decodeFile(await writeXlsx({ sheets }))))
   })
 })

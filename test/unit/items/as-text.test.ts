@@ -1,36 +1,38 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { languages } from '../../../src/i18n/index.ts'
-import { MAX_QUANTITY, ONE, readUnit, unitFor } from '../../../src/lists/items/quantity.ts'
-import { readEntries } from '../../../src/lists/quick-entry/entries.ts'
-import { listAsText, type TextItem } from '../../../src/lists/quick-entry/format.ts'
-import { betterSpelled, shopsKey } from '../../../src/lists/shops/shop-names.ts'
-import { hasControl, isVisible, withoutUnseen } from '../../../src/shared/text.ts'
+import { SUPPORTED_LANGUAGES } from '../../../src/i18n/index.ts'
+import { inflectUnit, MAX_QUANTITY, parseUnitField, QUANTITY_SCALE } from '../../../src/lists/items/quantity.ts'
+import { parseQuickEntryText } from '../../../src/lists/quick-entry/entries.ts'
+import { formatListAsText, type TextItem } from '../../../src/lists/quick-entry/format.ts'
+import { pickShopSpelling, shopsKey } from '../../../src/lists/shops/shop-names.ts'
+import { hasControlCharacters, hasVisibleCharacters, stripInvisible } from '../../../src/shared/text.ts'
 import { fc } from '../../helper/fast-check.ts'
-import { cases } from '../../helper/quick-run.ts'
+import { scaledCaseCount } from '../../helper/quick-run.ts'
 
-const item = (name: string, more: Partial<TextItem> = {}): TextItem => ({
+const item = (name: string, overrides: Partial<TextItem> = {}): TextItem => ({
   name,
-  thousandths: ONE,
+  thousandths: QUANTITY_SCALE,
   unit: '',
   shop: '',
   note: '',
   done: false,
-  ...more
+  ...overrides
 })
 
 function readBack(text: string): TextItem[] {
-  const read = readEntries(text, { maxLines: Number.POSITIVE_INFINITY })
-  assert.ok(read.ok, `${text}\n${JSON.stringify(read)}`)
-  return read.entries.map(({ said: _said, line: _line, ...rest }) => rest)
+  const result = parseQuickEntryText(text, { maxLines: Number.POSITIVE_INFINITY })
+  assert.ok(result.ok, `${text}\n${JSON.stringify(result)}`)
+  return result.entries.map(({ explicit: _said, line: _line, ...rest }) => rest)
 }
 
 /** As the text has them: those of one shop together, those of none first, each unit in the form that goes with its quantity. */
-const grouped = (items: TextItem[]): TextItem[] => {
+const groupByShop = (items: TextItem[]): TextItem[] => {
   const shops = new Map([['', '']])
-  for (const { shop } of items) shops.set(shopsKey(shop), betterSpelled(shops.get(shopsKey(shop)) ?? shop, shop))
+  for (const { shop } of items) shops.set(shopsKey(shop), pickShopSpelling(shops.get(shopsKey(shop)) ?? shop, shop))
   return [...shops].flatMap(([key, shop]) =>
-    items.filter(it => shopsKey(it.shop) === key).map(it => ({ ...it, shop, unit: unitFor(it.thousandths, it.unit) }))
+    items
+      .filter(textItem => shopsKey(textItem.shop) === key)
+      .map(textItem => ({ ...textItem, shop, unit: inflectUnit(textItem.thousandths, textItem.unit) }))
   )
 }
 
@@ -46,7 +48,7 @@ describe('a list as text', () => {
 
   test('is plain, by shop, and has names in quotes only where they would be read otherwise', () => {
     assert.equal(
-      listAsText(week, 'pt'),
+      formatListAsText(week, 'pt'),
       [
         '- pilhas AA',
         '',
@@ -65,12 +67,12 @@ describe('a list as text', () => {
         '- pão'
       ].join('\n')
     )
-    assert.match(listAsText(week, 'en'), /^- 1\.5 kg laranjas$/m)
-    assert.equal(listAsText([], 'pt'), '')
+    assert.match(formatListAsText(week, 'en'), /^- 1\.5 kg laranjas$/m)
+    assert.equal(formatListAsText([], 'pt'), '')
   })
 
   test('has what may be a thousand written so that it is read as it was, in every language', () => {
-    const odd = [
+    const trickyItems = [
       item('açafrão', { thousandths: 1250, unit: 'g' }),
       item('arroz', { thousandths: 1_500_000, unit: 'g' }),
       item('atum', { thousandths: 1125, unit: 'latas' }),
@@ -79,12 +81,13 @@ describe('a list as text', () => {
       item('Lidl:'),
       item('1.500 leite')
     ]
-    const text = listAsText(odd, 'pt')
+    const text = formatListAsText(trickyItems, 'pt')
     assert.equal(
       text,
       '- 1,25 g açafrão\n- 1500 g arroz\n- 01,125 latas atum\n- 1,125 kg carne\n- melancia (01,125)\n- "Lidl:" (1)\n- 1.500 leite'
     )
-    for (const language of languages) assert.deepEqual(readBack(listAsText(odd, language)), odd)
+    for (const language of SUPPORTED_LANGUAGES)
+      assert.deepEqual(readBack(formatListAsText(trickyItems, language)), trickyItems)
   })
 
   test('has units as one says them, however they are stored, and one heading for a shop with and without a capital', () => {
@@ -92,11 +95,12 @@ describe('a list as text', () => {
       item('leite', { thousandths: 3000, unit: 'pacote', shop: 'continente' }),
       item('atum', { unit: 'latas', shop: 'Continente' })
     ]
-    assert.equal(listAsText(stored, 'pt'), '# Continente\n- 3 pacotes leite\n- 1 lata atum')
+    assert.equal(formatListAsText(stored, 'pt'), '# Continente\n- 3 pacotes leite\n- 1 lata atum')
   })
 
   test('is read back as the same items', () => {
-    for (const language of languages) assert.deepEqual(readBack(listAsText(week, language)), grouped(week))
+    for (const language of SUPPORTED_LANGUAGES)
+      assert.deepEqual(readBack(formatListAsText(week, language)), groupByShop(week))
   })
 
   test('is read back as the same items, whatever they are called', () => {
@@ -119,8 +123,8 @@ describe('a list as text', () => {
         fc.string({ unit: 'binary', minLength: 1, maxLength: 40 }),
         fc.string({ minLength: 1, maxLength: 40 })
       )
-      .map(it => withoutUnseen(it).trim())
-    const line = text.filter(it => isVisible(it) && !hasControl(it))
+      .map(value => stripInvisible(value).trim())
+    const line = text.filter(value => hasVisibleCharacters(value) && !hasControlCharacters(value))
     const shop = fc.oneof(fc.constantFrom('', 'Lidl', 'Pingo Doce', 'Lidl, Aldi'), line)
     const note = fc.oneof(
       fc.constant(''),
@@ -128,15 +132,15 @@ describe('a list as text', () => {
     )
     const unit = fc.oneof(
       fc.constantFrom('', 'kg', 'g', 'l', 'ml', 'pacotes', 'anos', 'cl', 'fl oz'),
-      fc.stringMatching(/^[a-zç][a-z.]{0,11}$/).filter(it => readUnit(it).value === it)
+      fc.stringMatching(/^[a-zç][a-z.]{0,11}$/).filter(value => parseUnitField(value).value === value)
     )
     const anyItem = fc.record(
       {
         name: line,
         thousandths: fc.oneof(
-          fc.constant(ONE),
-          fc.integer({ min: 1, max: MAX_QUANTITY }).map(it => it * ONE),
-          fc.integer({ min: 1, max: MAX_QUANTITY * ONE })
+          fc.constant(QUANTITY_SCALE),
+          fc.integer({ min: 1, max: MAX_QUANTITY }).map(count => count * QUANTITY_SCALE),
+          fc.integer({ min: 1, max: MAX_QUANTITY * QUANTITY_SCALE })
         ),
         unit,
         shop,
@@ -148,12 +152,12 @@ describe('a list as text', () => {
     fc.assert(
       fc.property(
         fc.array(anyItem, { minLength: 1, maxLength: 6 }),
-        fc.constantFrom(...languages),
+        fc.constantFrom(...SUPPORTED_LANGUAGES),
         (items, language) => {
-          assert.deepEqual(readBack(listAsText(items, language)), grouped(items))
+          assert.deepEqual(readBack(formatListAsText(items, language)), groupByShop(items))
         }
       ),
-      { numRuns: cases(3000) }
+      { numRuns: scaledCaseCount(3000) }
     )
   })
 })

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { readEntries } from '../../../src/lists/quick-entry/entries.ts'
+import { parseQuickEntryText } from '../../../src/lists/quick-entry/entries.ts'
 
 /** As in `2 l|leite|Pingo Doce|a note`; `x` before what is ticked. */
-function read(text: string): string[] {
-  const all = readEntries(text)
-  assert.ok(all.ok, `${text}: ${JSON.stringify(all)}`)
-  return all.entries.map(({ done, thousandths, unit, name, shop, note }) =>
+function parse(text: string): string[] {
+  const result = parseQuickEntryText(text)
+  assert.ok(result.ok, `${text}: ${JSON.stringify(result)}`)
+  return result.entries.map(({ done, thousandths, unit, name, shop, note }) =>
     `${done ? 'x ' : ''}${thousandths / 1000} ${unit}|${name}|${shop}|${note}`.replace(/\|+$/, '')
   )
 }
@@ -41,7 +41,7 @@ describe('cells of a spreadsheet', () => {
     'leite; meio gordo; bom': '1 |leite; meio gordo; bom'
   }
   for (const [row, expected] of Object.entries(rows)) {
-    test(`are read in “${row.replace(/\t/g, '⇥')}”`, () => assert.deepEqual(read(row), [expected]))
+    test(`are read in “${row.replace(/\t/g, '⇥')}”`, () => assert.deepEqual(parse(row), [expected]))
   }
 
   test('are what the line above them says, in any order and language, also saved as text', () => {
@@ -51,30 +51,30 @@ describe('cells of a spreadsheet', () => {
       [['Item', 'Qty', 'Unit', 'Store'], 'leite', '2', 'l', 'Lidl'],
       [['Cantidad', 'Artículo', 'Unidad', 'Tienda'], '2', 'leite', 'l', 'Lidl']
     ] as [string[], ...string[]][]) {
-      for (const sign of ['\t', ';', ',', ' | ']) {
-        assert.deepEqual(read(`${headings.join(sign)}\n${row.join(sign)}`), ['2 l|leite|Lidl'])
+      for (const separator of ['\t', ';', ',', ' | ']) {
+        assert.deepEqual(parse(`${headings.join(separator)}\n${row.join(separator)}`), ['2 l|leite|Lidl'])
       }
     }
-    assert.deepEqual(read('Feito\tArtigo\tQtd\tPreço\n\tleite\t2\t1,29\nx\tpão\t\t'), [
+    assert.deepEqual(parse('Feito\tArtigo\tQtd\tPreço\n\tleite\t2\t1,29\nx\tpão\t\t'), [
       '2 |leite||Preço: 1,29',
       'x 1 |pão'
     ])
-    assert.deepEqual(read('Item\tPrice\nmilk\t3'), ['1 |milk||Price: 3'])
-    assert.deepEqual(read('Marca\tProduto\nMimosa\tleite'), ['1 |leite||Marca: Mimosa'])
-    assert.deepEqual(read('Produto\tQuant.\tUnid.\narroz\t2\tkg'), ['2 kg|arroz'])
-    assert.deepEqual(read('Artigo;Qtd\n"queijo; fatias";2'), ['2 |queijo; fatias'])
-    assert.deepEqual(read('| Artigo | Qtd |\n|---|---:|\n| leite | 2 L |\n| ovos | 12 |'), ['2 l|leite', '12 |ovos'])
+    assert.deepEqual(parse('Item\tPrice\nmilk\t3'), ['1 |milk||Price: 3'])
+    assert.deepEqual(parse('Marca\tProduto\nMimosa\tleite'), ['1 |leite||Marca: Mimosa'])
+    assert.deepEqual(parse('Produto\tQuant.\tUnid.\narroz\t2\tkg'), ['2 kg|arroz'])
+    assert.deepEqual(parse('Artigo;Qtd\n"queijo; fatias";2'), ['2 |queijo; fatias'])
+    assert.deepEqual(parse('| Artigo | Qtd |\n|---|---:|\n| leite | 2 L |\n| ovos | 12 |'), ['2 l|leite', '12 |ovos'])
   })
 
   test('that count the rows are no quantities', () => {
-    assert.deepEqual(read('1\tleite\t2\n2\tpão\t1'), ['2 |leite', '1 |pão'])
-    assert.deepEqual(read('1.\tleite\n2.\tpão'), ['1 |leite', '1 |pão'])
-    assert.deepEqual(read('Nº\tArtigo\tQtd\n1\tleite\t6'), ['6 |leite'])
+    assert.deepEqual(parse('1\tleite\t2\n2\tpão\t1'), ['2 |leite', '1 |pão'])
+    assert.deepEqual(parse('1.\tleite\n2.\tpão'), ['1 |leite', '1 |pão'])
+    assert.deepEqual(parse('Nº\tArtigo\tQtd\n1\tleite\t6'), ['6 |leite'])
   })
 
   test('are under the shop above them, and of no table where only commas are', () => {
-    assert.deepEqual(read('Lidl:\nleite\t2\npão\t1\tAldi'), ['2 |leite|Lidl', '1 |pão|Aldi'])
-    assert.deepEqual(read('leite, pão'), ['1 |leite', '1 |pão'])
-    assert.deepEqual(read('Artigo\nleite'), ['1 |Artigo', '1 |leite'])
+    assert.deepEqual(parse('Lidl:\nleite\t2\npão\t1\tAldi'), ['2 |leite|Lidl', '1 |pão|Aldi'])
+    assert.deepEqual(parse('leite, pão'), ['1 |leite', '1 |pão'])
+    assert.deepEqual(parse('Artigo\nleite'), ['1 |Artigo', '1 |leite'])
   })
 })

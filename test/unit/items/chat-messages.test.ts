@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { readEntries } from '../../../src/lists/quick-entry/entries.ts'
+import { parseQuickEntryText } from '../../../src/lists/quick-entry/entries.ts'
 
-function read(text: string): { items: string[]; left: string[] } {
-  const all = readEntries(text)
-  assert.ok(all.ok, `${text}: ${JSON.stringify(all)}`)
-  const items = all.entries.map(({ thousandths, unit, name, shop }) =>
+function parse(text: string): { items: string[]; left: string[] } {
+  const result = parseQuickEntryText(text)
+  assert.ok(result.ok, `${text}: ${JSON.stringify(result)}`)
+  const items = result.entries.map(({ thousandths, unit, name, shop }) =>
     [thousandths / 1000, unit, name, shop].filter(Boolean).join(' ')
   )
-  return { items, left: all.left }
+  return { items, left: result.ignored }
 }
 
 describe('messages that were copied with who wrote them and when', () => {
@@ -48,17 +48,17 @@ describe('messages that were copied with who wrote them and when', () => {
     ]) {
       const [ana, rui] = ['Ana', '+351 912 345 678'].map(name => stamp.replace('#', name))
       assert.deepEqual(
-        read(`${ana}2 kg batatas\nleite @Lidl\n\n${rui}- pão: 2\n`),
+        parse(`${ana}2 kg batatas\nleite @Lidl\n\n${rui}- pão: 2\n`),
         { items: ['2 kg batatas', '1 leite Lidl', '2 pão'], left: ['Ana', '+351 912 345 678'] },
         stamp
       )
     }
-    assert.deepEqual(read('[10:33, 18/12/2026] Ana: 2 kg batatas'), { items: ['2 kg batatas'], left: ['Ana'] })
-    assert.deepEqual(read('[10:33, 18/12/2026] Ana: Lidl:\nleite'), { items: ['1 leite Lidl'], left: ['Ana'] })
+    assert.deepEqual(parse('[10:33, 18/12/2026] Ana: 2 kg batatas'), { items: ['2 kg batatas'], left: ['Ana'] })
+    assert.deepEqual(parse('[10:33, 18/12/2026] Ana: Lidl:\nleite'), { items: ['1 leite Lidl'], left: ['Ana'] })
   })
 
   test('are told apart from what the program says itself', () => {
-    const { items, left } = read(
+    const { items, left } = parse(
       [
         '18/12/2026, 10:30 - As mensagens e as chamadas são encriptadas ponto a ponto.',
         '18/12/2026, 10:31 - Ana: <Ficheiro não revelado>',
@@ -83,7 +83,7 @@ describe('messages that were copied with who wrote them and when', () => {
 
   test('are none where no time, or nothing else, is beside a name', () => {
     for (const name of ['[leite] bom', 'jantar — 20:30', 'missa 10:30', '18/12/2026 bolo', '[10:33] leite']) {
-      assert.deepEqual(read(name), { items: [`1 ${name.replace('[10:33] ', '')}`], left: [] })
+      assert.deepEqual(parse(name), { items: [`1 ${name.replace('[10:33] ', '')}`], left: [] })
     }
   })
 })

@@ -11,7 +11,7 @@ test('no field normalises a 60 KB worst-case value, or throws on it', t => {
   const tooLong = longValueCalls.flatMap(({ label, run }) => {
     normalize.mock.resetCalls()
     run()
-    const longest = normalize.mock.calls.reduce((most, call) => Math.max(most, String(call.this).length), 0)
+    const longest = normalize.mock.calls.reduce((max, call) => Math.max(max, String(call.this).length), 0)
     return longest > MAX_NORMALIZED_LENGTH ? [`${label}: ${longest} characters`] : []
   })
   assert.deepEqual(tooLong, [])

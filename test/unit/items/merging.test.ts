@@ -1,26 +1,26 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { ItemContent } from '../../../src/lists/changes/diff.ts'
-import { merge } from '../../../src/lists/items/merge.ts'
-import { formatAmount, unitFor, unitKey } from '../../../src/lists/items/quantity.ts'
-import { readEntries } from '../../../src/lists/quick-entry/entries.ts'
+import { planMerge } from '../../../src/lists/items/merge.ts'
+import { formatAmount, inflectUnit, unitKey } from '../../../src/lists/items/quantity.ts'
+import { parseQuickEntryText } from '../../../src/lists/quick-entry/entries.ts'
 
-const item = (type: string, more: Partial<ItemContent> = {}): ItemContent => ({
+const item = (type: string, overrides: Partial<ItemContent> = {}): ItemContent => ({
   ...{ uid: null, type, thousandths: 1000, unit: '', shop: '', note: '', doneAt: null, pictures: null },
-  ...more
+  ...overrides
 })
 /** As in `2 Leite @Lidl`; `x` before what is in the basket. */
-const shown = ({ type, thousandths, shop, doneAt }: ItemContent) =>
+const formatItem = ({ type, thousandths, shop, doneAt }: ItemContent) =>
   `${doneAt === null ? '' : 'x '}${thousandths / 1000} ${type}${shop && ` @${shop}`}`
 
-function listAfter(there: ItemContent[], added: ItemContent[]): string[] {
-  const plan = merge(there, added, one => one)
+function listAfter(existing: ItemContent[], added: ItemContent[]): string[] {
+  const plan = planMerge(existing, added, content => content)
   assert.ok(plan)
-  return [...plan.changed.map(({ now }) => now), ...plan.news].map(shown)
+  return [...plan.changed.map(({ content }) => content), ...plan.newItems].map(formatItem)
 }
 
 describe('adding what is on the list already', () => {
-  const cases: [title: string, there: ItemContent[], added: ItemContent[], after: string[]][] = [
+  const cases: [title: string, existing: ItemContent[], added: ItemContent[], after: string[]][] = [
     [
       'adds up at the same shop',
       [item('Leite', { shop: 'Lidl' })],
@@ -78,12 +78,16 @@ describe('adding what is on the list already', () => {
       ['x 2 Leite', '1 Leite']
     ]
   ]
-  for (const [title, there, added, after] of cases) test(title, () => assert.deepEqual(listAfter(there, added), after))
+  for (const [title, existing, added, after] of cases)
+    test(title, () => assert.deepEqual(listAfter(existing, added), after))
 
   test('keeps both notes, and makes another row where there is no room for them', () => {
-    const notes = (there: string, added: string) => {
-      const plan = merge([item('Leite', { note: there })], [item('Leite', { note: added })], one => one)
-      return [...(plan?.changed ?? []).map(({ now }) => now.note), ...(plan?.news ?? []).map(({ note }) => note)]
+    const notes = (existing: string, added: string) => {
+      const plan = planMerge([item('Leite', { note: existing })], [item('Leite', { note: added })], content => content)
+      return [
+        ...(plan?.changed ?? []).map(({ content }) => content.note),
+        ...(plan?.newItems ?? []).map(({ note }) => note)
+      ]
     }
     assert.deepEqual(notes('magro', 'sem lactose'), ['magro\nsem lactose'])
     assert.deepEqual(notes('magro', ''), ['magro'])
@@ -97,13 +101,13 @@ describe('adding what is on the list already', () => {
   })
 
   test('adds one and several of a unit that is known up, and names the sum as it is said', () => {
-    const sum = (there: string, ...added: string[]) => {
-      const [first, ...more] = [there, ...added].map(text => {
+    const sum = (existing: string, ...added: string[]) => {
+      const [first, ...additions] = [existing, ...added].map(text => {
         const [number = '', unit = '', done] = text.split(' ')
         return item('Ovos', { thousandths: Number(number) * 1000, unit, doneAt: done ? 5 : null })
       })
-      const plan = merge(first ? [first] : [], more, one => one)
-      return [...(plan?.changed ?? []).map(({ now }) => now), ...(plan?.news ?? [])]
+      const plan = planMerge(first ? [first] : [], additions, content => content)
+      return [...(plan?.changed ?? []).map(({ content }) => content), ...(plan?.newItems ?? [])]
         .map(({ thousandths, unit }) => formatAmount(thousandths, unit, 'en'))
         .join(', ')
     }
@@ -132,13 +136,13 @@ describe('adding what is on the list already', () => {
     const words =
       'caixas pacotes latas garrafas garrafões frascos boiões embalagens packs cuvetes grades maços cajas paquetes botellas botes ' +
       'tarros manojos boxes packets cans tins bottles jars cartons tubs bunches'
-    for (const several of words.split(' ')) {
-      const read = readEntries(`2 ${several} ovos`)
-      assert.ok(read.ok && read.entries[0]?.unit === several, several)
-      const one = unitFor(1000, several)
-      assert.notEqual(one, several)
-      assert.equal(unitKey(one), unitKey(several))
-      assert.equal(unitFor(2000, one), several)
+    for (const plural of words.split(' ')) {
+      const result = parseQuickEntryText(`2 ${plural} ovos`)
+      assert.ok(result.ok && result.entries[0]?.unit === plural, plural)
+      const singular = inflectUnit(1000, plural)
+      assert.notEqual(singular, plural)
+      assert.equal(unitKey(singular), unitKey(plural))
+      assert.equal(inflectUnit(2000, singular), plural)
     }
   })
 
@@ -146,10 +150,12 @@ describe('adding what is on the list already', () => {
     const hash = (digit: string) => digit.repeat(64)
     const [a, b, c, d] = ['a', 'b', 'c', 'd'].map(hash) as [string, string, string, string]
     const row = (...pictures: string[]) => item('Leite', { pictures: pictures.join(' ') || null })
-    const pictures = (there: ItemContent, ...added: ItemContent[]) => {
-      const plan = merge([there], added, one => one)
+    const pictures = (existing: ItemContent, ...added: ItemContent[]) => {
+      const plan = planMerge([existing], added, content => content)
       assert.ok(plan)
-      return [...plan.changed.map(({ now }) => now), ...plan.news].map(one => one.pictures?.split(' '))
+      return [...plan.changed.map(({ content }) => content), ...plan.newItems].map(content =>
+        content.pictures?.split(' ')
+      )
     }
     assert.deepEqual(pictures(row(), row(a, b)), [[a, b]])
     assert.deepEqual(pictures(row(a, b), row()), [[a, b]])
@@ -161,12 +167,12 @@ describe('adding what is on the list already', () => {
     assert.deepEqual(pictures(row(a, b), row(b, a, c)), [[a, b, c]])
     assert.deepEqual(pictures(row(a, b, c), row(d)), [[a, b, c], [d]])
     assert.deepEqual(pictures(row(), row(a), row(b), row(c), row(d)), [[a, b, c], [d]])
-    assert.equal(merge([row()], [row()], one => one)?.changed[0]?.now.pictures, null)
+    assert.equal(planMerge([row()], [row()], content => content)?.changed[0]?.content.pictures, null)
   })
 
   test('is refused where it comes to more than there can be', () => {
     assert.equal(
-      merge([item('Leite', { thousandths: 9_999_000 })], [item('Leite')], one => one),
+      planMerge([item('Leite', { thousandths: 9_999_000 })], [item('Leite')], content => content),
       undefined
     )
   })

@@ -1,23 +1,23 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { languages } from '../../../src/i18n/index.ts'
+import { SUPPORTED_LANGUAGES } from '../../../src/i18n/index.ts'
 import {
   formatAmount,
   formatQuantity,
   MAX_QUANTITY,
-  ONE,
-  readQuantity,
-  readUnit,
-  thousandthsOf,
-  wholeOf
+  parseQuantityField,
+  parseThousandths,
+  parseUnitField,
+  QUANTITY_SCALE,
+  toLegacyQuantity
 } from '../../../src/lists/items/quantity.ts'
 import { fc } from '../../helper/fast-check.ts'
-import { cases } from '../../helper/quick-run.ts'
+import { scaledCaseCount } from '../../helper/quick-run.ts'
 
-const possible = fc.integer({ min: 1, max: MAX_QUANTITY * ONE })
+const validQuantity = fc.integer({ min: 1, max: MAX_QUANTITY * QUANTITY_SCALE })
 
 describe('a quantity', () => {
-  const read: Record<string, number> = {
+  const validTexts: Record<string, number> = {
     '1': 1000,
     '3': 3000,
     ' 12 ': 12_000,
@@ -39,42 +39,42 @@ describe('a quantity', () => {
     '9999': 9_999_000,
     '9998,999': 9_998_999
   }
-  for (const [text, thousandths] of Object.entries(read)) {
-    test(`“${text}” is exactly ${thousandths} thousandths`, () => assert.equal(thousandthsOf(text), thousandths))
+  for (const [text, thousandths] of Object.entries(validTexts)) {
+    test(`“${text}” is exactly ${thousandths} thousandths`, () => assert.equal(parseThousandths(text), thousandths))
   }
 
-  const refused = (
+  const invalidTexts = (
     '0|0,0|0,000|-1|+1|−1|9999,001|9999½|10000|1,2,3|1.2.3|1e3|1E3|0x10|1,2345|0,0001|1.000,5|1,000.5|1 000|1 000|' +
     "1'000|1_000|2,|2.|,|.|1/3|⅓|2/0|5/4|½½|½ 1|1 2|Infinity|NaN|duas|1 kg|٣|２|" +
     '1'.repeat(400)
   ).split('|')
-  for (const text of refused) {
+  for (const text of invalidTexts) {
     test(`“${text.slice(0, 20)}” is none`, () => {
-      assert.equal(thousandthsOf(text), undefined)
-      assert.equal(readQuantity(text).error?.key, 'field.amount')
+      assert.equal(parseThousandths(text), undefined)
+      assert.equal(parseQuantityField(text).error?.key, 'field.amount')
     })
   }
 
   test('in a field is read without what was pasted along unseen', () => {
     for (const text of ['\u200b1,5', '1,5\u200f', ' \ufeff1,5\u2060 '])
-      assert.deepEqual(readQuantity(text), { value: 1500 })
-    assert.equal(readQuantity('\u200b').error?.key, 'field.required')
+      assert.deepEqual(parseQuantityField(text), { value: 1500 })
+    assert.equal(parseQuantityField('\u200b').error?.key, 'field.required')
   })
 
   test('is read from JSON numbers too, if they are exact', () => {
     assert.deepEqual(
-      [1, 1.5, 0.125].map(it => readQuantity(it).value),
+      [1, 1.5, 0.125].map(value => parseQuantityField(value).value),
       [1000, 1500, 125]
     )
     for (const raw of [0, -1, 1e21, 1e-7, 0.1 + 0.2, Number.NaN, Number.POSITIVE_INFINITY]) {
-      assert.equal(readQuantity(raw).error?.key, 'field.amount', String(raw))
+      assert.equal(parseQuantityField(raw).error?.key, 'field.amount', String(raw))
     }
   })
 
   test('that is missing, sent twice or no text is said to be so', () => {
     for (const raw of [undefined, null, '', '  ', true, {}])
-      assert.equal(readQuantity(raw).error?.key, 'field.required')
-    assert.equal(readQuantity(['1', '2']).error?.key, 'field.repeated')
+      assert.equal(parseQuantityField(raw).error?.key, 'field.required')
+    assert.equal(parseQuantityField(['1', '2']).error?.key, 'field.repeated')
   })
 
   test('is written as the language has it, and read back as it was', () => {
@@ -83,7 +83,7 @@ describe('a quantity', () => {
     assert.equal(formatQuantity(20, 'es'), '0,02')
     assert.equal(formatAmount(2000, 'kg', 'pt'), '2 kg')
     assert.equal(formatAmount(3000, '', 'pt'), '3')
-    for (const [thousandths, stored, shown] of [
+    for (const [thousandths, stored, expected] of [
       [1000, 'latas', '1 lata'],
       [2000, 'pacote', '2 pacotes'],
       [500, 'pacote', '0,5 pacote'],
@@ -94,11 +94,11 @@ describe('a quantity', () => {
       [2000, 'kg', '2 kg'],
       [2000, 'palete', '2 palete']
     ] as const) {
-      assert.equal(formatAmount(thousandths, stored, 'pt'), shown)
+      assert.equal(formatAmount(thousandths, stored, 'pt'), expected)
     }
     fc.assert(
-      fc.property(possible, fc.constantFrom(...languages), (thousandths, language) => {
-        assert.equal(thousandthsOf(formatQuantity(thousandths, language)), thousandths)
+      fc.property(validQuantity, fc.constantFrom(...SUPPORTED_LANGUAGES), (thousandths, language) => {
+        assert.equal(parseThousandths(formatQuantity(thousandths, language)), thousandths)
       })
     )
   })
@@ -107,48 +107,48 @@ describe('a quantity', () => {
     const text = fc.oneof(fc.string({ unit: 'binary' }), fc.string({ unit: fc.constantFrom(...'0123456789,./½⁄ -e') }))
     fc.assert(
       fc.property(text, raw => {
-        const thousandths = thousandthsOf(raw)
+        const thousandths = parseThousandths(raw)
         assert.ok(
           thousandths === undefined || (Number.isInteger(thousandths) && thousandths >= 1 && thousandths <= 9_999_000)
         )
       }),
-      { numRuns: cases(2000) }
+      { numRuns: scaledCaseCount(2000) }
     )
   })
 
   test('is rounded up to at least one for those who know only whole ones', () => {
-    assert.deepEqual([1, 333, 1000, 1001, 9_999_000].map(wholeOf), [1, 1, 1, 2, 9999])
+    assert.deepEqual([1, 333, 1000, 1001, 9_999_000].map(toLegacyQuantity), [1, 1, 1, 2, 9999])
   })
 })
 
 describe('a unit', () => {
-  const same: Record<string, string[]> = {
+  const aliases: Record<string, string[]> = {
     kg: ['kg', 'Kg', 'KG', ' kg ', 'kg.', 'quilo', 'Quilos', 'kilos', 'kilogramos'],
     g: ['g', 'gr', 'gramas', 'GRAMS', 'gramos'],
     l: ['l', 'L', 'lt', 'litro', 'Litros', 'litres', 'liters'],
     ml: ['ml', 'mL', 'ML', 'mililitros'],
     '': ['', '  ', 'un', 'Unid.', 'unidades', 'x']
   }
-  for (const [unit, words] of Object.entries(same)) {
-    test(`is ${unit ? `“${unit}”` : 'none'} for ${words.map(word => `“${word}”`).join(', ')}`, () => {
-      for (const word of words) assert.deepEqual(readUnit(word), { value: unit }, word)
+  for (const [unit, words] of Object.entries(aliases)) {
+    test(`is ${unit ? `“${unit}”` : 'none'} from ${words.map(word => `“${word}”`).join(', ')}`, () => {
+      for (const word of words) assert.deepEqual(parseUnitField(word), { value: unit }, word)
     })
   }
 
   test('may be a word of one’s own, as it was typed', () => {
     for (const word of ['pacotes', 'Dúzia', 'cl', 'fl oz', 'pão-de-ló', 'm2', 'cx.']) {
-      assert.deepEqual(readUnit(word), { value: word })
+      assert.deepEqual(parseUnitField(word), { value: word })
     }
   })
 
   test('has at most 12 characters, begins with a letter, and is one text', () => {
-    assert.deepEqual(readUnit('á'.repeat(12)), { value: 'á'.repeat(12) })
-    assert.deepEqual(readUnit('a'.repeat(13)).error, { key: 'field.tooLong', params: { max: 12 } })
+    assert.deepEqual(parseUnitField('á'.repeat(12)), { value: 'á'.repeat(12) })
+    assert.deepEqual(parseUnitField('a'.repeat(13)).error, { key: 'field.tooLong', params: { max: 12 } })
     for (const word of ['2kg', '½', '(kg)', '"', '@', '<b>', 'a\nb', 'a\u0000']) {
-      assert.equal(readUnit(word).error?.key, 'field.unit', word)
+      assert.equal(parseUnitField(word).error?.key, 'field.unit', word)
     }
-    assert.equal(readUnit(['kg', 'g']).error?.key, 'field.repeated')
-    assert.equal(readUnit(5).error?.key, 'field.invalid')
-    assert.deepEqual(readUnit(undefined), { value: '' })
+    assert.equal(parseUnitField(['kg', 'g']).error?.key, 'field.repeated')
+    assert.equal(parseUnitField(5).error?.key, 'field.invalid')
+    assert.deepEqual(parseUnitField(undefined), { value: '' })
   })
 })

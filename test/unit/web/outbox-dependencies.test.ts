@@ -1,21 +1,21 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { mustFollow } from '../../../web/outbox/dependencies.ts'
-import { settle } from '../../../web/outbox/transitions.ts'
+import { mustBeSentAfter } from '../../../web/outbox/dependencies.ts'
+import { recordOutcome } from '../../../web/outbox/transitions.ts'
 
 const common = { account: '1', list: '/listas/1', at: 0 }
 
 test('an addition waits for an entry of the item that it names, and for no other', () => {
   const picture = { ...common, key: 'first', action: 'artigo/7/fotografias', fields: {}, name: 'Chá' }
   const follows = (entry: string) =>
-    mustFollow({ ...common, key: 'second', action: '', fields: { entry }, name: entry }, picture)
+    mustBeSentAfter({ ...common, key: 'second', action: '', fields: { entry }, name: entry }, picture)
   assert.deepEqual(['3 cha @Lidl', 'pão, chá', 'bolachas'].map(follows), [true, true, false])
 })
 
 test('an addition does not wait for an item of the same name on another list', () => {
   const tick = { ...common, key: 'first', action: 'marcar', fields: { done: '7' }, name: 'Chá' }
   const follows = (list: string) =>
-    mustFollow({ ...common, list, key: 'second', action: '', fields: { entry: 'chá' }, name: 'chá' }, tick)
+    mustBeSentAfter({ ...common, list, key: 'second', action: '', fields: { entry: 'chá' }, name: 'chá' }, tick)
   assert.deepEqual(['/listas/1', '/carrinho', '/listas/2'].map(follows), [true, true, false])
 })
 
@@ -32,18 +32,18 @@ describe('an addition that a server of release 1.0 confirms, without saying whic
   const outcome = (json: object) => ({ isAccepted: true, at: 0, json: { status: 'added', version: 5, ...json } })
 
   test('is undone when its only item is deleted', () => {
-    const [, undo] = settle([addition('chá'), deletion], 'first', outcome({ ids: [7] }), true)
+    const [, undo] = recordOutcome([addition('chá'), deletion], 'first', outcome({ ids: [7] }), true)
     assert.deepEqual([undo?.action, undo?.fields], ['anular', { version: '5' }])
   })
 
   test('has the deletion of one of its items shown as not done', () => {
-    const [, refused] = settle([addition('chá', 'sal'), deletion], 'first', outcome({ ids: [7, 8] }), true)
-    assert.equal(refused?.refusal, '')
+    const [, rejected] = recordOutcome([addition('chá', 'sal'), deletion], 'first', outcome({ ids: [7, 8] }), true)
+    assert.equal(rejected?.refusal, '')
   })
 
   test('stays a question if the server offers a quantity', () => {
     const json = { ids: [7, 8], message: 'already there', action: { path: '/listas/1/quantidade' } }
-    const [settled] = settle([addition('12 ovos', 'sal')], 'first', outcome(json), true)
+    const [settled] = recordOutcome([addition('12 ovos', 'sal')], 'first', outcome(json), true)
     assert.equal(settled?.refusal, 'already there')
   })
 })

@@ -3,10 +3,10 @@ import { once } from 'node:events'
 import { createServer, type RequestListener } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { describe, type TestContext, test } from 'node:test'
-import { isSignedOut, requestSite } from '../../../web/shared/request.ts'
-import { withinMs } from '../../helper/timeouts.ts'
+import { fetchFromApp, isSignedOutResponse } from '../../../web/shared/request.ts'
+import { TIMEOUTS } from '../../helper/timeouts.ts'
 
-const timeoutMs = withinMs.answer
+const timeoutMs = TIMEOUTS.response
 
 async function serve(t: TestContext, listener: RequestListener): Promise<string> {
   const server = createServer(listener).listen(0, '127.0.0.1')
@@ -19,14 +19,19 @@ async function serve(t: TestContext, listener: RequestListener): Promise<string>
 }
 
 describe('requestSite', () => {
-  const ours = { 'x-served-by': 'web01' }
+  const appHeaders = { 'x-served-by': 'web01' }
   const page = '<body data-lang="en">'
   const error = '{"error":"not_found","message":"","requestId":"1"}'
 
   /** Whether a response with this status, body and headers is taken for the application's. */
-  async function isAccepted(t: TestContext, status: number, body: string, headers: object = ours): Promise<boolean> {
+  async function isAccepted(
+    t: TestContext,
+    status: number,
+    body: string,
+    headers: object = appHeaders
+  ): Promise<boolean> {
     const url = await serve(t, (_request, response) => response.writeHead(status, { ...headers }).end(body))
-    return (await requestSite(url, { timeoutMs })) !== undefined
+    return (await fetchFromApp(url, { timeoutMs })) !== undefined
   }
 
   test('returns the application’s pages and JSON', async t => {
@@ -53,25 +58,25 @@ describe('requestSite', () => {
   test('returns nothing if nobody listens, no response comes, or half of one', async t => {
     const silent = await serve(t, () => {})
     const url = await serve(t, ({ url }, response) => {
-      response.writeHead(200, { ...ours, 'content-length': '100' })
+      response.writeHead(200, { ...appHeaders, 'content-length': '100' })
       response.write(page, () => url === '/half' && response.destroy())
     })
-    assert.equal(await requestSite('http://127.0.0.1:1/', { timeoutMs }), undefined)
-    assert.equal(await requestSite(silent, { timeoutMs: 50 }), undefined)
-    assert.equal(await requestSite(`${url}/half`, { timeoutMs }), undefined)
-    assert.equal(await requestSite(`${url}/stuck`, { timeoutMs: 200 }), undefined)
+    assert.equal(await fetchFromApp('http://127.0.0.1:1/', { timeoutMs }), undefined)
+    assert.equal(await fetchFromApp(silent, { timeoutMs: 50 }), undefined)
+    assert.equal(await fetchFromApp(`${url}/half`, { timeoutMs }), undefined)
+    assert.equal(await fetchFromApp(`${url}/stuck`, { timeoutMs: 200 }), undefined)
   })
 
   test('recognises an ended session by the application’s 401, or its redirect to the login', async t => {
     const url = await serve(t, ({ url }, response) => {
       if (url === '/list') response.writeHead(302, { location: '/login?next=%2Flist' }).end()
-      else if (url === '/json') response.writeHead(401, ours).end('{"error":"unauthenticated"}')
-      else if (url === '/proxy') response.writeHead(401, ours).end('{"error":"Unauthorized"}')
-      else response.writeHead(200, ours).end(page)
+      else if (url === '/json') response.writeHead(401, appHeaders).end('{"error":"unauthenticated"}')
+      else if (url === '/proxy') response.writeHead(401, appHeaders).end('{"error":"Unauthorized"}')
+      else response.writeHead(200, appHeaders).end(page)
     })
     for (const [path, expected] of Object.entries({ '/list': true, '/json': true, '/login': false, '/proxy': false })) {
-      const response = await requestSite(url + path, { timeoutMs })
-      assert.equal(response && isSignedOut(response), expected, path)
+      const response = await fetchFromApp(url + path, { timeoutMs })
+      assert.equal(response && isSignedOutResponse(response), expected, path)
     }
   })
 })

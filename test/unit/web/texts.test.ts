@@ -2,21 +2,23 @@ import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, test } from 'node:test'
-import { scriptTexts, translator } from '../../../src/i18n/index.ts'
-import { root } from '../../helper.ts'
+import { createScriptTextSerializer, getTranslatorForLanguage } from '../../../src/i18n/index.ts'
+import { REPO_ROOT } from '../../helper.ts'
 
-const read = (path: string) => readFileSync(join(root, path), 'utf8')
+const read = (path: string) => readFileSync(join(REPO_ROOT, path), 'utf8')
 
 /** The keys that the scripts of a folder say, `cluster.js.${…}` as `cluster.js.`. */
-const saidIn = (folder: string): string[] =>
-  readdirSync(join(root, folder)).flatMap(name =>
+const findUsedKeys = (folder: string): string[] =>
+  readdirSync(join(REPO_ROOT, folder)).flatMap(name =>
     [...read(`${folder}/${name}`).matchAll(/['`]((?:list|flash|resend|cluster)\.[\w.]+)/g)].map(([, key = '']) => key)
   )
 
 /** What a page's template hands its scripts. */
-const handedBy = (view: string): string[] => {
-  const [, starts = ''] = /scriptTexts\(\[(.*?)\]/s.exec(read(`views/${view}.njk`)) ?? []
-  return Object.keys(JSON.parse(scriptTexts(translator('pt'))(starts.match(/[\w.]+/g) ?? [])))
+const findEmbeddedKeys = (view: string): string[] => {
+  const [, prefixes = ''] = /scriptTexts\(\[(.*?)\]/s.exec(read(`views/${view}.njk`)) ?? []
+  return Object.keys(
+    JSON.parse(createScriptTextSerializer(getTranslatorForLanguage('pt'))(prefixes.match(/[\w.]+/g) ?? []))
+  )
 }
 
 describe('the texts of scripts', () => {
@@ -25,23 +27,25 @@ describe('the texts of scripts', () => {
       ['web/elements', 'items/list', 'errors/resend'],
       ['web/cluster', 'site/cluster']
     ] as const) {
-      const handed = views.flatMap(handedBy)
-      const said = saidIn(folder)
-      assert.ok(said.length > 5)
+      const embedded = views.flatMap(findEmbeddedKeys)
+      const used = findUsedKeys(folder)
+      assert.ok(used.length > 5)
       assert.deepEqual(
-        said.filter(key => !handed.some(one => (key.endsWith('.') ? one.startsWith(key) : one === key))),
+        used.filter(
+          key => !embedded.some(embeddedKey => (key.endsWith('.') ? embeddedKey.startsWith(key) : embeddedKey === key))
+        ),
         []
       )
     }
   })
 
   test('cannot end the element that they are in', () => {
-    const json = scriptTexts(key => `</script><script>alert('${key}')<!--`)(['list.js.'])
+    const json = createScriptTextSerializer(key => `</script><script>alert('${key}')<!--`)(['list.js.'])
     assert.doesNotMatch(json, /</)
     assert.match(Object.values<string>(JSON.parse(json))[0] ?? '', /^<\/script><script>/)
   })
 
   test('are all there, or the server does not make the page', () => {
-    assert.throws(() => scriptTexts(translator('pt'))(['list.jss.']), /list\.jss\./)
+    assert.throws(() => createScriptTextSerializer(getTranslatorForLanguage('pt'))(['list.jss.']), /list\.jss\./)
   })
 })

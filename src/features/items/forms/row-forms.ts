@@ -1,7 +1,7 @@
-import { pageKey } from '../../../http/response/form-actions.ts'
-import { MOST_IDS, parseId, parseIds } from '../../../lists/ids.ts'
-import { type AfterLogin, type AnyForm, type RawForm, typed } from '../../../shared/form-schema.ts'
-import { carried } from './filter.ts'
+import { formIdempotencyKey } from '../../../http/response/form-actions.ts'
+import { MAX_IDS_PER_REQUEST, parseId, parseIds } from '../../../lists/ids.ts'
+import { type AnyForm, type CarriedFormState, type RawForm, rawValue } from '../../../shared/form-schema.ts'
+import { getCarriedInputs } from './filter.ts'
 
 /** Reads what the forms of a list say of its rows. The result is undefined for a text that no form sends. */
 
@@ -9,22 +9,22 @@ import { carried } from './filter.ts'
  * The form around a list's rows, whichever of its buttons is pressed. With `boxes` it sent its checkboxes, and an item that is
  * not among them is not ticked.
  */
-export const rowForm: AnyForm = {
+export const listRowsForm: AnyForm = {
   fields: {},
   hidden: ['operation', 'boxes', 'seen', 'was', 'step', 'version', 'id', 'artigo', 'loja', 'pagina'],
   repeated: ['done'],
-  afterLogin: raw => ({ typed: carried(raw), ...ticksAfterLogin(raw) })
+  afterLogin: raw => ({ inputs: getCarriedInputs(raw), ...encodePendingTicks(raw) })
 }
 
 /** Whether a page sent this form, and not a program. Pages that older releases made have `seen` in place of `boxes`. */
-export const isOfPage = ({ boxes, seen }: RawForm): boolean => boxes !== undefined || seen !== undefined
+export const isBrowserForm = ({ boxes, seen }: RawForm): boolean => boxes !== undefined || seen !== undefined
 
 /**
  * The key of what a button of the rows does. A page has a single key, so it is made of that and of what the button does; a
  * program has a key for each request.
  */
-export const rowKey = (fields: RawForm, ...what: (string | number)[]): string | undefined =>
-  isOfPage(fields) ? pageKey(fields, ...what) : typed(fields, 'operation') || undefined
+export const getRowIdempotencyKey = (fields: RawForm, ...actionParts: (string | number)[]): string | undefined =>
+  isBrowserForm(fields) ? formIdempotencyKey(fields, ...actionParts) : rawValue(fields, 'operation') || undefined
 
 interface SeenItem {
   id: number
@@ -32,36 +32,36 @@ interface SeenItem {
 }
 
 /** Reads `7:3,9:1` as items 7 and 9, seen at the versions 3 and 1. */
-export function parseSeen(raw: unknown): SeenItem[] | undefined {
+export function parseSeenItems(raw: unknown): SeenItem[] | undefined {
   if (raw === undefined || raw === '') return []
   if (typeof raw !== 'string') return undefined
   const parts = raw.split(',')
-  if (parts.length > MOST_IDS) return undefined
-  const seen: SeenItem[] = []
+  if (parts.length > MAX_IDS_PER_REQUEST) return undefined
+  const items: SeenItem[] = []
   for (const part of parts) {
     const [, id, version] = /^([1-9]\d{0,9}):(\d{1,15})$/.exec(part) ?? []
-    const known = parseId(id)
-    if (known === undefined) return undefined
-    seen.push({ id: known, version: Number(version) })
+    const itemId = parseId(id)
+    if (itemId === undefined) return undefined
+    items.push({ id: itemId, version: Number(version) })
   }
-  return seen
+  return items
 }
 
 /** Whether a request says what to tick. A page that an older release made may send something else. */
-export const saysTicks = (fields: RawForm): boolean =>
-  isOfPage(fields) || fields.done !== undefined || fields.open !== undefined
+export const hasTickFields = (fields: RawForm): boolean =>
+  isBrowserForm(fields) || fields.done !== undefined || fields.open !== undefined
 
 /**
  * Which items to tick and untick. A page sends its checkboxes and what was ticked before (`was`); where they differ, somebody
  * pressed one. A program names the items themselves.
  */
-export function ticksOf(fields: RawForm): { done: number[]; open: number[] } | undefined {
+export function parseTicks(fields: RawForm): { done: number[]; open: number[] } | undefined {
   const checked = parseIds(fields.done)
-  const was = parseSeen(fields.was)
+  const seenItems = parseSeenItems(fields.was)
   const open = fields.boxes === undefined ? parseIds(fields.open) : []
-  if (!checked || !was || !open) return undefined
+  if (!checked || !seenItems || !open) return undefined
   const stillTicked = new Set(checked)
-  const tickedBefore = new Set(was.map(({ id }) => id))
+  const tickedBefore = new Set(seenItems.map(({ id }) => id))
   return {
     // An item that may be bought in several shops has a checkbox in each.
     done: [...stillTicked].filter(id => !tickedBefore.has(id)),
@@ -70,21 +70,21 @@ export function ticksOf(fields: RawForm): { done: number[]; open: number[] } | u
 }
 
 /** The page, below that of the list, on which one saves what was ticked before a login. */
-export const PENDING_PAGE = 'marcados'
+export const PENDING_TICKS_PATH = 'marcados'
 
 /** Puts the ticks and their time into a query that survives a login. It is short, as balancers refuse long URLs. */
-export function ticksAfterLogin(raw: RawForm): AfterLogin {
-  const { done, open } = (raw.boxes !== undefined && ticksOf(raw)) || { done: [], open: [] }
+export function encodePendingTicks(raw: RawForm): CarriedFormState {
+  const { done, open } = (raw.boxes !== undefined && parseTicks(raw)) || { done: [], open: [] }
   if (done.length + open.length === 0) return {}
   const query = { marcar: done.join('.'), desmarcar: open.join('.'), desde: String(Date.now()) }
-  return { ticks: { path: PENDING_PAGE, query } }
+  return { ticks: { path: PENDING_TICKS_PATH, query } }
 }
 
 /** What `ticksAfterLogin` wrote; undefined for anything else. */
-export function pendingIn(query: RawForm): { done: number[]; open: number[]; at: number } | undefined {
-  const idsIn = (name: string) => parseIds(typed(query, name).split('.').filter(Boolean))
-  const [done, open] = [idsIn('marcar'), idsIn('desmarcar')]
-  const at = typed(query, 'desde')
+export function parsePendingTicks(query: RawForm): { done: number[]; open: number[]; at: number } | undefined {
+  const parseIdParam = (name: string) => parseIds(rawValue(query, name).split('.').filter(Boolean))
+  const [done, open] = [parseIdParam('marcar'), parseIdParam('desmarcar')]
+  const at = rawValue(query, 'desde')
   if (!done || !open || done.length + open.length === 0 || !/^\d{1,15}$/.test(at)) return undefined
   return { done, open, at: Number(at) }
 }
@@ -92,13 +92,13 @@ export function pendingIn(query: RawForm): { done: number[]; open: number[]; at:
 /** `7=12000`: an item, and how many thousandths it shall be. */
 export function parseNewQuantity(raw: unknown): { id: number; value: number } | undefined {
   const [, id, value] = /^(\d{1,10})=(\d{1,8})$/.exec(typeof raw === 'string' ? raw : '') ?? []
-  const known = parseId(id)
-  return known === undefined ? undefined : { id: known, value: Number(value) }
+  const itemId = parseId(id)
+  return itemId === undefined ? undefined : { id: itemId, value: Number(value) }
 }
 
 /** `7:-1000`: an item, and by how many thousandths its quantity changes. */
-export function parseStep(raw: unknown): { id: number; delta: number } | undefined {
+export function parseQuantityStep(raw: unknown): { id: number; delta: number } | undefined {
   const [, id, delta] = /^(\d{1,10}):(-?\d{1,8})$/.exec(typeof raw === 'string' ? raw : '') ?? []
-  const known = parseId(id)
-  return known === undefined || Number(delta) === 0 ? undefined : { id: known, delta: Number(delta) }
+  const itemId = parseId(id)
+  return itemId === undefined || Number(delta) === 0 ? undefined : { id: itemId, delta: Number(delta) }
 }

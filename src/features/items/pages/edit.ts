@@ -1,183 +1,197 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
-import { fieldsOf } from '../../../http/request/body-parser.ts'
-import { inHistoryTurn } from '../../../http/request/history-concurrency.ts'
-import { languageOf, translateFor } from '../../../http/request/language.ts'
-import { pageKey, refuseForm } from '../../../http/response/form-actions.ts'
-import { nothingWrong, respond, type Wrong } from '../../../http/response/respond.ts'
-import { suffices } from '../../../lists/access.ts'
-import type { History } from '../../../lists/history/service.ts'
+import { getFormBody } from '../../../http/request/body-parser.ts'
+import { queueHistoryRead } from '../../../http/request/history-concurrency.ts'
+import { getRequestLanguage, getRequestTranslator } from '../../../http/request/language.ts'
+import { formIdempotencyKey, rejectForm } from '../../../http/response/form-actions.ts'
+import { type FormErrors, NO_ERRORS, respond } from '../../../http/response/respond.ts'
+import { hasRole } from '../../../lists/access.ts'
+import type { HistoryService } from '../../../lists/history/service.ts'
 import { parseId } from '../../../lists/ids.ts'
-import { formatAmount, formatQuantity, stepOf } from '../../../lists/items/quantity.ts'
-import { entryForm } from '../../../lists/items/schema.ts'
-import type { Carts, FoundItem, Item } from '../../../lists/items/service.ts'
-import { hashesIn } from '../../../lists/pictures/hashes.ts'
-import { newKey } from '../../../shared/crypto.ts'
-import { notFound } from '../../../shared/errors.ts'
-import { type AnyForm, type RawForm, typed } from '../../../shared/form-schema.ts'
-import { respondRemoved } from '../presenters/removed-items.ts'
+import { formatAmount, formatQuantity, getQuantityStep } from '../../../lists/items/quantity.ts'
+import { itemFieldsForm } from '../../../lists/items/schema.ts'
+import type { FoundItem, Item, ItemService } from '../../../lists/items/service.ts'
+import { parsePictureHashes } from '../../../lists/pictures/hashes.ts'
+import { generateUniqueKey } from '../../../shared/crypto.ts'
+import { notFoundError } from '../../../shared/errors.ts'
+import { type AnyForm, type RawForm, rawValue } from '../../../shared/form-schema.ts'
+import { respondItemsRemoved } from '../presenters/removed-items.ts'
 
-type FieldName = keyof typeof entryForm.fields
+type FieldName = keyof typeof itemFieldsForm.fields
 
 /** The item's form. `seen_…` is what a field showed at first, `pick_…` which value was chosen after a conflict. */
-const sentForm: AnyForm = {
-  fields: entryForm.fields,
+const editForm: AnyForm = {
+  fields: itemFieldsForm.fields,
   hidden: [
-    ...entryForm.hidden,
-    ...Object.values(entryForm.fields).flatMap(({ name }) => [`seen_${name}`, `pick_${name}`])
+    ...itemFieldsForm.hidden,
+    ...Object.values(itemFieldsForm.fields).flatMap(({ name }) => [`seen_${name}`, `pick_${name}`])
   ]
 }
 
 /** A field that two people changed, with both values as they are shown. */
-interface Choice {
+interface FieldConflict {
   field: FieldName
   theirs: string
   yours: string
 }
 
 /** The page that edits one item. Only changed fields are saved, so others' changes of the rest stay. */
-export function itemPage(
-  pages: FastifyInstance,
-  { carts, history, hasPictures }: { carts: Carts; history: History; hasPictures: boolean }
+export function registerEditItemRoutes(
+  scope: FastifyInstance,
+  {
+    itemService,
+    historyService,
+    hasPictures
+  }: { itemService: ItemService; historyService: HistoryService; hasPictures: boolean }
 ): void {
   /** An item as its form has it, by the names of the fields. */
-  const valuesOf = (request: FastifyRequest, item: Item): Record<string, string> => ({
-    [entryForm.fields.type.name]: item.type,
-    [entryForm.fields.thousandths.name]: formatQuantity(item.thousandths, languageOf(request)),
-    [entryForm.fields.unit.name]: item.unit,
-    [entryForm.fields.shop.name]: item.shop,
-    [entryForm.fields.note.name]: item.note
+  const toFormValues = (request: FastifyRequest, item: Item): Record<string, string> => ({
+    [itemFieldsForm.fields.type.name]: item.type,
+    [itemFieldsForm.fields.thousandths.name]: formatQuantity(item.thousandths, getRequestLanguage(request)),
+    [itemFieldsForm.fields.unit.name]: item.unit,
+    [itemFieldsForm.fields.shop.name]: item.shop,
+    [itemFieldsForm.fields.note.name]: item.note
   })
 
-  interface Shown {
+  interface EditPageState {
     item: FoundItem
     /** What is in the fields. */
     form: Record<string, string>
     /** What the fields showed at first. By default, the item's present values. */
     seen?: Record<string, string>
-    choices: Choice[]
+    choices: FieldConflict[]
   }
 
-  const show = async (
+  const renderPage = async (
     request: FastifyRequest,
     reply: FastifyReply,
-    { item, form, seen, choices }: Shown,
-    wrong: Wrong
+    { item, form, seen, choices }: EditPageState,
+    formErrors: FormErrors
   ) => {
     const writers = item.isShared
-      ? await inHistoryTurn(request, () => history.writersOf(request.db, request.list, item))
+      ? await queueHistoryRead(request, () => historyService.findItemAuthors(request.db, request.list, item))
       : undefined
     return reply.page('items/item', {
       base: request.list.base,
       item,
-      fields: entryForm.fields,
-      seen: seen ?? valuesOf(request, item),
+      fields: itemFieldsForm.fields,
+      seen: seen ?? toFormValues(request, item),
       form,
       choices: choices.map(choice => ({
         ...choice,
-        name: entryForm.fields[choice.field].name,
-        label: entryForm.fields[choice.field].label,
+        name: itemFieldsForm.fields[choice.field].name,
+        label: itemFieldsForm.fields[choice.field].label,
         who: writers?.others[choice.field]
       })),
       writers,
-      mayWrite: suffices(request.list.role, 'writer'),
-      photos: hashesIn(item.pictures),
+      mayWrite: hasRole(request.list.role, 'writer'),
+      photos: parsePictureHashes(item.pictures),
       hasPictures,
-      operation: newKey(),
-      step: stepOf(item.unit),
-      amount: formatAmount(item.thousandths, item.unit, languageOf(request)),
-      ...wrong
+      operation: generateUniqueKey(),
+      step: getQuantityStep(item.unit),
+      amount: formatAmount(item.thousandths, item.unit, getRequestLanguage(request)),
+      ...formErrors
     })
   }
 
-  const find = async (request: FastifyRequest): Promise<FoundItem | undefined> => {
-    const id = idIn(request)
-    return id === undefined ? undefined : carts.find(request.db, request.list, id)
+  const findItem = async (request: FastifyRequest): Promise<FoundItem | undefined> => {
+    const id = parseItemIdParam(request)
+    return id === undefined ? undefined : itemService.find(request.db, request.list, id)
   }
-  const itemRemoved = (request: FastifyRequest, reply: FastifyReply) =>
-    respondRemoved(
-      history,
+  const respondItemRemoved = (request: FastifyRequest, reply: FastifyReply) =>
+    respondItemsRemoved(
+      historyService,
       request,
       reply,
-      [idIn(request) ?? 0],
+      [parseItemIdParam(request) ?? 0],
       request.method === 'POST' ? { status: 'done', found: false } : undefined
     )
 
   // What was typed before a login is in the query, as far as there was room for it.
-  pages.get<{ Querystring: RawForm }>('/artigo/:item', async (request, reply) => {
-    const item = await find(request)
+  scope.get<{ Querystring: RawForm }>('/artigo/:item', async (request, reply) => {
+    const item = await findItem(request)
     if (!item) {
       // A list that is still on a screen may lead to what somebody removed since. Any other address has never been a page.
-      const id = idIn(request)
+      const id = parseItemIdParam(request)
       const removal =
         id === undefined
           ? undefined
-          : await inHistoryTurn(request, () => history.removalOf(request.db, request.list, [id]))
-      if (!removal) throw notFound()
-      return itemRemoved(request, reply)
+          : await queueHistoryRead(request, () => historyService.findRemoval(request.db, request.list, [id]))
+      if (!removal) throw notFoundError()
+      return respondItemRemoved(request, reply)
     }
-    const now = valuesOf(request, item)
-    const was = Object.fromEntries(Object.entries(now).map(([name, value]) => [`seen_${name}`, value]))
-    const kept = { ...now, ...was, ...request.query }
-    return show(request, reply, { item, form: entryForm.typed(kept), seen: seenOf(kept), choices: [] }, nothingWrong)
+    const currentValues = toFormValues(request, item)
+    const seenFields = Object.fromEntries(Object.entries(currentValues).map(([name, value]) => [`seen_${name}`, value]))
+    const values = { ...currentValues, ...seenFields, ...request.query }
+    return renderPage(
+      request,
+      reply,
+      { item, form: itemFieldsForm.rawValues(values), seen: getSeenValues(values), choices: [] },
+      NO_ERRORS
+    )
   })
 
-  pages.post(
+  scope.post(
     '/artigo/:item',
-    { config: { form: sentForm, page: `${pages.prefix}/artigo/:item`, idempotencyKey: keyOfEdit } },
+    { config: { form: editForm, page: `${scope.prefix}/artigo/:item`, idempotencyKey: getEditIdempotencyKey } },
     async (request, reply) => {
       const { list } = request
-      const fields = fieldsOf(request)
-      const form = entryForm.typed(fields)
-      const checked = entryForm.check(fields)
-      const pageWith = (shown: Shown) => ({ page: (wrong: Wrong) => show(request, reply, shown, wrong) })
+      const fields = getFormBody(request)
+      const form = itemFieldsForm.rawValues(fields)
+      const checked = itemFieldsForm.check(fields)
+      const pageWith = (state: EditPageState) => ({
+        page: (formErrors: FormErrors) => renderPage(request, reply, state, formErrors)
+      })
       if (!checked.ok) {
-        const item = await find(request)
-        if (!item) return itemRemoved(request, reply)
+        const item = await findItem(request)
+        if (!item) return respondItemRemoved(request, reply)
         return respond(request, reply, {
           ...{ status: 400, error: 'invalid', errors: checked.errors },
-          ...pageWith({ item, form, seen: seenOf(fields), choices: [] })
+          ...pageWith({ item, form, seen: getSeenValues(fields), choices: [] })
         })
       }
-      const id = idIn(request)
-      if (id === undefined) throw notFound()
+      const id = parseItemIdParam(request)
+      if (id === undefined) throw notFoundError()
 
-      const before = entryForm.check(seenOf(fields))
+      const before = itemFieldsForm.check(getSeenValues(fields))
       const changed = findChangedFields(fields)
       if (changed.length === 0) {
         return respond(request, reply, {
-          goTo: `${list.base}/`,
+          redirectTo: `${list.base}/`,
           flash: { kind: 'info', key: 'flash.unchanged', params: { type: checked.value.type } },
-          json: { status: 'done', message: translateFor(request)('flash.unchanged', { type: checked.value.type }) }
+          json: {
+            status: 'done',
+            message: getRequestTranslator(request)('flash.unchanged', { type: checked.value.type })
+          }
         })
       }
       const edits = Object.fromEntries(
         changed.map(name => [name, { value: checked.value[name], ...(before.ok ? { seen: before.value[name] } : {}) }])
       )
-      const result = await carts.edit(request.db, list, id, edits, keyOfEdit(request))
-      if (result.status === 'notThere') return itemRemoved(request, reply)
+      const result = await itemService.edit(request.db, list, id, edits, getEditIdempotencyKey(request))
+      if (result.status === 'notThere') return respondItemRemoved(request, reply)
       if (result.status === 'reused') {
-        const item = await find(request)
-        if (!item) return itemRemoved(request, reply)
-        return refuseForm(request, reply, 'reused', pageWith({ item, form, seen: seenOf(fields), choices: [] }))
+        const item = await findItem(request)
+        if (!item) return respondItemRemoved(request, reply)
+        return rejectForm(request, reply, 'reused', pageWith({ item, form, seen: getSeenValues(fields), choices: [] }))
       }
       if (result.status === 'conflict') {
         const { item } = result
-        if (!item) return itemRemoved(request, reply)
-        const theirs = valuesOf(request, item)
+        if (!item) return respondItemRemoved(request, reply)
+        const savedValues = toFormValues(request, item)
         const choices = result.conflicts.map(({ field }) => {
-          const name = entryForm.fields[field as FieldName].name
-          return { field: field as FieldName, theirs: theirs[name] ?? '', yours: form[name] ?? '' }
+          const name = itemFieldsForm.fields[field as FieldName].name
+          return { field: field as FieldName, theirs: savedValues[name] ?? '', yours: form[name] ?? '' }
         })
         // All other fields show the item as it is now, or the next save would put their old values back.
-        const yours = Object.fromEntries(choices.map(({ field, yours }) => [entryForm.fields[field].name, yours]))
-        return refuseForm(request, reply, 'conflict', pageWith({ item, form: { ...theirs, ...yours }, choices }))
+        const yours = Object.fromEntries(choices.map(({ field, yours }) => [itemFieldsForm.fields[field].name, yours]))
+        return rejectForm(request, reply, 'conflict', pageWith({ item, form: { ...savedValues, ...yours }, choices }))
       }
       if (!('listId' in result)) {
-        if (result.status === 'noList') throw notFound()
+        if (result.status === 'noList') throw notFoundError()
         throw new Error(`the form was checked, and its item came to ${result.status}`)
       }
       return respond(request, reply, {
-        goTo: `${list.base}/`,
+        redirectTo: `${list.base}/`,
         flash: {
           kind: 'success',
           key: 'flash.edited',
@@ -190,25 +204,30 @@ export function itemPage(
   )
 }
 
-const idIn = ({ params }: FastifyRequest): number | undefined => parseId((params as { item: string }).item)
+const parseItemIdParam = ({ params }: FastifyRequest): number | undefined => parseId((params as { item: string }).item)
 
 /** The fields that the user changed, and did not give up after a conflict. None if the form is invalid. */
 function findChangedFields(fields: RawForm): FieldName[] {
-  const [before, after] = [entryForm.check(seenOf(fields)), entryForm.check(fields)]
+  const [before, after] = [itemFieldsForm.check(getSeenValues(fields)), itemFieldsForm.check(fields)]
   if (!after.ok) return []
-  return (Object.keys(entryForm.fields) as FieldName[]).filter(name => {
-    if (typed(fields, `pick_${entryForm.fields[name].name}`) === 'theirs') return false
+  return (Object.keys(itemFieldsForm.fields) as FieldName[]).filter(name => {
+    if (rawValue(fields, `pick_${itemFieldsForm.fields[name].name}`) === 'theirs') return false
     return !before.ok || before.value[name] !== after.value[name]
   })
 }
 
-function keyOfEdit(request: FastifyRequest): string | undefined {
-  const fields = fieldsOf(request)
-  const checked = entryForm.check(fields)
+function getEditIdempotencyKey(request: FastifyRequest): string | undefined {
+  const fields = getFormBody(request)
+  const checked = itemFieldsForm.check(fields)
   if (!checked.ok) return undefined
-  return pageKey(fields, 'edit', idIn(request) ?? 0, ...findChangedFields(fields).map(name => checked.value[name]))
+  return formIdempotencyKey(
+    fields,
+    'edit',
+    parseItemIdParam(request) ?? 0,
+    ...findChangedFields(fields).map(name => checked.value[name])
+  )
 }
 
 /** The values that were on the page, under the names of the fields. */
-const seenOf = (fields: RawForm): Record<string, string> =>
-  Object.fromEntries(Object.values(entryForm.fields).map(({ name }) => [name, typed(fields, `seen_${name}`)]))
+const getSeenValues = (fields: RawForm): Record<string, string> =>
+  Object.fromEntries(Object.values(itemFieldsForm.fields).map(({ name }) => [name, rawValue(fields, `seen_${name}`)]))

@@ -1,45 +1,53 @@
 import type { FastifyInstance } from 'fastify'
-import { fieldsOf } from '../../../http/request/body-parser.ts'
-import { operationOf, refuseButton } from '../../../http/response/form-actions.ts'
+import { getFormBody } from '../../../http/request/body-parser.ts'
+import { getRequestIdempotencyKey, rejectAction } from '../../../http/response/form-actions.ts'
 import { respond } from '../../../http/response/respond.ts'
 import { parseIds } from '../../../lists/ids.ts'
-import { type Carts, itemOf } from '../../../lists/items/service.ts'
-import { readEntries } from '../../../lists/quick-entry/entries.ts'
-import { badRequest } from '../../../shared/errors.ts'
-import { type AnyForm, typed } from '../../../shared/form-schema.ts'
-import { saveTicksToo } from '../forms/checkboxes.ts'
-import { backTo } from '../forms/filter.ts'
-import { rowForm, rowKey } from '../forms/row-forms.ts'
-import { tellAdded } from '../presenters/add-response.ts'
-import { OFFERS, offered } from '../presenters/follow-up-actions.ts'
-import type { ListJson } from '../presenters/list-json.ts'
+import { type ItemService, toNewItem } from '../../../lists/items/service.ts'
+import { parseQuickEntryText } from '../../../lists/quick-entry/entries.ts'
+import { badRequestError } from '../../../shared/errors.ts'
+import { type AnyForm, rawValue } from '../../../shared/form-schema.ts'
+import { saveAccompanyingTicks } from '../forms/checkboxes.ts'
+import { buildReturnUrl } from '../forms/filter.ts'
+import { getRowIdempotencyKey, listRowsForm } from '../forms/row-forms.ts'
+import { buildAddResponse } from '../presenters/add-response.ts'
+import { FOLLOW_UP_FORM, parseFollowUpValue } from '../presenters/follow-up-actions.ts'
+import type { LegacyListJson } from '../presenters/list-json.ts'
 
-const moreForm: AnyForm = { ...rowForm, hidden: [...rowForm.hidden, OFFERS.field] }
+const followUpForm: AnyForm = { ...listRowsForm, hidden: [...listRowsForm.hidden, FOLLOW_UP_FORM.field] }
 
 /** Handles a message's button that adds items: more of what is on the list, or the other reading of a line. */
-export function addOffered(pages: FastifyInstance, { carts, json }: { carts: Carts; json: ListJson }): void {
+export function registerFollowUpRoute(
+  scope: FastifyInstance,
+  { itemService, legacyListJson }: { itemService: ItemService; legacyListJson: LegacyListJson }
+): void {
   const options = {
     compress: false,
-    config: { form: moreForm, page: `${pages.prefix}/`, idempotencyKey: operationOf }
+    config: { form: followUpForm, page: `${scope.prefix}/`, idempotencyKey: getRequestIdempotencyKey }
   } as const
-  pages.post(`/${OFFERS.page}`, options, async (request, reply) => {
+  scope.post(`/${FOLLOW_UP_FORM.page}`, options, async (request, reply) => {
     const { db, list } = request
-    const fields = fieldsOf(request)
-    const value = typed(fields, OFFERS.field)
-    const wanted = offered(value)
-    const insteadOf = parseIds(wanted?.ids)
-    const read = readEntries(wanted?.text ?? '')
-    if (!insteadOf || !read.ok) throw badRequest()
-    const also = await saveTicksToo(carts, request)
-    const items = read.entries.map(itemOf)
-    const result = await carts.addWritten(db, list, items, {
-      ...{ key: rowKey(fields, 'more', value), merge: true, insteadOf },
+    const fields = getFormBody(request)
+    const value = rawValue(fields, FOLLOW_UP_FORM.field)
+    const followUp = parseFollowUpValue(value)
+    const insteadOf = parseIds(followUp?.ids)
+    const parsed = parseQuickEntryText(followUp?.text ?? '')
+    if (!insteadOf || !parsed.ok) throw badRequestError()
+    const also = await saveAccompanyingTicks(itemService, request)
+    const items = parsed.entries.map(toNewItem)
+    const result = await itemService.addEnteredItems(db, list, items, {
+      ...{ key: getRowIdempotencyKey(fields, 'more', value), merge: true, insteadOf },
       isWritten: insteadOf.length > 0
     })
-    const goTo = backTo(list, fields)
-    if (!('items' in result || 'again' in result)) return refuseButton(request, reply, result.status, { goTo })
-    const told = tellAdded(request, json, result, { items, isQuick: true, left: [], others: [] })
-    const flash = { ...told.flash, also: [...(told.flash.also ?? []), ...(also ?? [])] }
-    return respond(request, reply, { goTo, ...told, flash })
+    const redirectTo = buildReturnUrl(list, fields)
+    if (!('items' in result || 'again' in result)) return rejectAction(request, reply, result.status, { redirectTo })
+    const response = buildAddResponse(request, legacyListJson, result, {
+      items,
+      isQuick: true,
+      unusedWords: [],
+      alternatives: []
+    })
+    const flash = { ...response.flash, also: [...(response.flash.also ?? []), ...(also ?? [])] }
+    return respond(request, reply, { redirectTo, ...response, flash })
   })
 }

@@ -1,119 +1,136 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
-import { guestDoor } from '../../../http/auth/list-access.ts'
-import { linkScope } from '../../../http/auth/public-links.ts'
-import { fieldsOf } from '../../../http/request/body-parser.ts'
-import { languageOf, translateFor } from '../../../http/request/language.ts'
+import { requireGuestAccess } from '../../../http/auth/list-access.ts'
+import { registerPublicLinkGuards } from '../../../http/auth/public-links.ts'
+import { getFormBody } from '../../../http/request/body-parser.ts'
+import { getRequestLanguage, getRequestTranslator } from '../../../http/request/language.ts'
 import { registerWriteLimit, type WriteCounter } from '../../../http/request/write-limit.ts'
-import { pageKey, refuseButton, refuseForm } from '../../../http/response/form-actions.ts'
-import { nothingWrong, respond, type Wrong } from '../../../http/response/respond.ts'
-import { textOf } from '../../../i18n/index.ts'
-import { quickForm } from '../../../lists/items/schema.ts'
-import type { Carts } from '../../../lists/items/service.ts'
-import { readEntries } from '../../../lists/quick-entry/entries.ts'
-import type { Sharing } from '../../../lists/sharing/service.ts'
-import { newKey } from '../../../shared/crypto.ts'
-import { badRequest, notFound } from '../../../shared/errors.ts'
-import { type AnyForm, type RawForm, typed } from '../../../shared/form-schema.ts'
-import { saveTicks } from '../forms/checkboxes.ts'
-import { errorIn, itemsIn } from '../forms/entry-text.ts'
-import { filterIn } from '../forms/filter.ts'
-import { addedInWords } from '../presenters/add-response.ts'
-import { asShown, type ShownRow, showList } from '../presenters/list-view.ts'
+import { formIdempotencyKey, rejectAction, rejectForm } from '../../../http/response/form-actions.ts'
+import { type FormErrors, NO_ERRORS, respond } from '../../../http/response/respond.ts'
+import { translateMessage } from '../../../i18n/index.ts'
+import { quickEntryForm } from '../../../lists/items/schema.ts'
+import type { ItemService } from '../../../lists/items/service.ts'
+import { parseQuickEntryText } from '../../../lists/quick-entry/entries.ts'
+import type { SharingService } from '../../../lists/sharing/service.ts'
+import { generateUniqueKey } from '../../../shared/crypto.ts'
+import { badRequestError, notFoundError } from '../../../shared/errors.ts'
+import { type AnyForm, type RawForm, rawValue } from '../../../shared/form-schema.ts'
+import { saveSubmittedTicks } from '../forms/checkboxes.ts'
+import { entriesToNewItems, lineErrorsToFieldError } from '../forms/entry-text.ts'
+import { parseListFilter } from '../forms/filter.ts'
+import { describeAddResult } from '../presenters/add-response.ts'
+import { buildListPageView, type ListViewRow, toItemView } from '../presenters/list-view.ts'
 
 /** All of the page is one form: either of its buttons saves the boxes and adds what was written. */
 const guestForm: AnyForm = {
-  fields: quickForm.fields,
+  fields: quickEntryForm.fields,
   hidden: ['operation', 'boxes', 'was', 'pagina'],
   repeated: ['done']
 }
 
 /** A list for whoever has a guest's link: to be read, or to be ticked and added to as well. */
-export async function guestPage(
-  site: FastifyInstance,
-  { carts, sharing, countWrite }: { carts: Carts; sharing: Sharing; countWrite: WriteCounter }
+export async function registerGuestRoutes(
+  scope: FastifyInstance,
+  {
+    itemService,
+    sharingService,
+    countWrite
+  }: { itemService: ItemService; sharingService: SharingService; countWrite: WriteCounter }
 ): Promise<void> {
-  const addressOf = ({ list }: FastifyRequest, page: number) => (page === 1 ? list.base : `${list.base}?pagina=${page}`)
+  const buildPageUrl = ({ list }: FastifyRequest, page: number) =>
+    page === 1 ? list.base : `${list.base}?pagina=${page}`
 
-  const show = async (request: FastifyRequest, reply: FastifyReply, entry: string, wrong: Wrong) => {
+  const renderPage = async (request: FastifyRequest, reply: FastifyReply, entry: string, formErrors: FormErrors) => {
     const { db, list } = request
     // A guest goes through the shops as the owner does.
-    const view = await carts.view(db, { ...list, actorId: list.ownerId })
-    if (!view) throw notFound()
-    const filter = filterIn(request.method === 'POST' ? fieldsOf(request) : request.query)
-    const { groups, done, page, pages } = showList(view.items, view.ordering, { ...filter, shop: undefined })
-    const shown = (rows: readonly ShownRow[]) => rows.map(row => asShown(row, languageOf(request)))
+    const view = await itemService.findListView(db, { ...list, actorId: list.ownerId })
+    if (!view) throw notFoundError()
+    const filter = parseListFilter(request.method === 'POST' ? getFormBody(request) : request.query)
+    const { groups, done, page, pages } = buildListPageView(view.items, view.ordering, { ...filter, shop: undefined })
+    const presentRows = (rows: readonly ListViewRow[]) => rows.map(row => toItemView(row, getRequestLanguage(request)))
     return reply.page('items/guest', {
       base: list.base,
       version: view.list.version,
-      name: view.list.name || translateFor(request)('guest.title'),
+      name: view.list.name || getRequestTranslator(request)('guest.title'),
       isNamed: view.list.name !== '',
       mayWrite: list.role === 'writer',
       isGuest: true,
-      groups: groups.map(({ shop, rows }) => ({ shop, rows: shown(rows) })),
-      basket: shown(done),
+      groups: groups.map(({ shop, rows }) => ({ shop, rows: presentRows(rows) })),
+      basket: presentRows(done),
       was: done.map(({ item }) => `${item.id}:${item.version}`).join(),
       pageNumber: page,
-      older: page < pages ? addressOf(request, page + 1) : null,
-      newer: page > 1 ? addressOf(request, page - 1) : null,
-      operation: newKey(),
-      src: addressOf(request, page),
+      older: page < pages ? buildPageUrl(request, page + 1) : null,
+      newer: page > 1 ? buildPageUrl(request, page - 1) : null,
+      operation: generateUniqueKey(),
+      src: buildPageUrl(request, page),
       entry,
-      ...wrong
+      ...formErrors
     })
   }
 
   /** Adds what a guest wrote. The key includes the text, so another text from the same page is another addition. */
   const add = async (request: FastifyRequest, reply: FastifyReply, fields: RawForm, entry: string) => {
-    const page = (wrong: Wrong) => show(request, reply, entry, wrong)
-    const read = readEntries(entry)
-    if (!read.ok) {
-      const errors = { entry: errorIn(read.errors, translateFor(request)) }
-      return { refused: respond(request, reply, { status: 400, error: 'invalid', errors, page }) }
+    const page = (formErrors: FormErrors) => renderPage(request, reply, entry, formErrors)
+    const parsed = parseQuickEntryText(entry)
+    if (!parsed.ok) {
+      const errors = { entry: lineErrorsToFieldError(parsed.errors, getRequestTranslator(request)) }
+      return { rejection: respond(request, reply, { status: 400, error: 'invalid', errors, page }) }
     }
-    const items = itemsIn(read)
-    const key = pageKey(fields, 'add', entry)
-    const result = await carts.addWritten(request.db, request.list, items, { key, merge: true, isWritten: true })
+    const items = entriesToNewItems(parsed)
+    const key = formIdempotencyKey(fields, 'add', entry)
+    const result = await itemService.addEnteredItems(request.db, request.list, items, {
+      key,
+      merge: true,
+      isWritten: true
+    })
     if (!('items' in result || 'again' in result)) {
-      return { refused: refuseForm(request, reply, result.status, { page, field: 'entry' }) }
+      return { rejection: rejectForm(request, reply, result.status, { page, field: 'entry' }) }
     }
-    return { message: addedInWords(result, { items, isQuick: true, left: read.left }, languageOf(request)) }
+    return {
+      message: describeAddResult(
+        result,
+        { items, isQuick: true, unusedWords: parsed.ignored },
+        getRequestLanguage(request)
+      )
+    }
   }
 
-  await site.register(async pages => {
-    await linkScope(pages)
-    guestDoor(pages, sharing)
-    registerWriteLimit(pages, countWrite)
+  await scope.register(async guestScope => {
+    await registerPublicLinkGuards(guestScope)
+    requireGuestAccess(guestScope, sharingService)
+    registerWriteLimit(guestScope, countWrite)
 
-    pages.get('/p/:token', (request, reply) => show(request, reply, '', nothingWrong))
+    guestScope.get('/p/:token', (request, reply) => renderPage(request, reply, '', NO_ERRORS))
 
     const options = { compress: false, config: { form: guestForm, page: '/p/:token' } } as const
     // The page's script sends each tick by itself.
-    pages.post('/p/:token/marcar', options, async (request, reply) => {
-      const goTo = request.list.base
-      const saved = await saveTicks(carts, request)
-      if (!saved) throw badRequest()
-      if (!('message' in saved)) return refuseButton(request, reply, saved.status, { goTo })
+    guestScope.post('/p/:token/marcar', options, async (request, reply) => {
+      const redirectTo = request.list.base
+      const saved = await saveSubmittedTicks(itemService, request)
+      if (!saved) throw badRequestError()
+      if (!('message' in saved)) return rejectAction(request, reply, saved.status, { redirectTo })
       const { status, version, missing, message } = saved
       return respond(request, reply, {
-        goTo,
+        redirectTo,
         flash: { kind: 'success', ...message },
-        json: { status, version, missing, message: textOf(translateFor(request), message) }
+        json: { status, version, missing, message: translateMessage(getRequestTranslator(request), message) }
       })
     })
 
-    pages.post('/p/:token', options, async (request, reply) => {
-      const fields = fieldsOf(request)
-      const entry = typed(fields, 'entry')
-      const saved = await saveTicks(carts, request)
+    guestScope.post('/p/:token', options, async (request, reply) => {
+      const fields = getFormBody(request)
+      const entry = rawValue(fields, 'entry')
+      const saved = await saveSubmittedTicks(itemService, request)
       if (saved && !('message' in saved)) {
-        return refuseForm(request, reply, saved.status, { page: wrong => show(request, reply, entry, wrong) })
+        return rejectForm(request, reply, saved.status, {
+          page: formErrors => renderPage(request, reply, entry, formErrors)
+        })
       }
       const added = entry === '' ? undefined : await add(request, reply, fields, entry)
-      if (added?.refused) return added.refused
-      const said = [...(added?.message ? [added.message] : []), ...(saved ? [saved.message] : [])]
-      const [first, ...others] = said.flatMap(({ also = [], ...one }) => [one, ...also])
+      if (added?.rejection) return added.rejection
+      const messages = [...(added?.message ? [added.message] : []), ...(saved ? [saved.message] : [])]
+      const [first, ...others] = messages.flatMap(({ also = [], ...message }) => [message, ...also])
       return respond(request, reply, {
-        goTo: addressOf(request, filterIn(fields).page),
+        redirectTo: buildPageUrl(request, parseListFilter(fields).page),
         flash: first ? { kind: 'success', ...first, also: others } : { kind: 'info', key: 'flash.nothingTicked' }
       })
     })

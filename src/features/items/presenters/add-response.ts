@@ -1,70 +1,88 @@
 import type { FastifyRequest } from 'fastify'
-import { languageOf, translateFor } from '../../../http/request/language.ts'
+import { getRequestLanguage, getRequestTranslator } from '../../../http/request/language.ts'
 import type { Flash, FlashAction } from '../../../http/response/respond.ts'
-import { type Language, type Said, textOf } from '../../../i18n/index.ts'
-import { ONE } from '../../../lists/items/quantity.ts'
-import type { Additions, Again, Done, NewItem } from '../../../lists/items/service.ts'
-import type { Entry } from '../../../lists/quick-entry/line.ts'
-import { addedMessage, type HowWritten } from './add-message.ts'
-import { anywhere, moreOf, otherReading, type Place } from './follow-up-actions.ts'
-import type { ListJson } from './list-json.ts'
+import { type Language, type MessageDescriptor, translateMessage } from '../../../i18n/index.ts'
+import { QUANTITY_SCALE } from '../../../lists/items/quantity.ts'
+import type { AddItemsResult, ChangeApplied, DuplicateItem, NewItem } from '../../../lists/items/service.ts'
+import type { ParsedLine } from '../../../lists/quick-entry/line.ts'
+import { type AddInputInfo, buildAddMessage } from './add-message.ts'
+import {
+  buildAddMoreAction,
+  buildRemoveShopAction,
+  buildReparseAction,
+  type FollowUpContext
+} from './follow-up-actions.ts'
+import type { LegacyListJson } from './list-json.ts'
 
-export interface HowAdded extends HowWritten {
+export interface AddItemsInput extends AddInputInfo {
   items: readonly NewItem[]
   /** What the line may mean instead. */
-  others: readonly Entry[]
+  alternatives: readonly ParsedLine[]
   /** The shop whose view the items were written in. */
   shop?: string | undefined
 }
 
-type Result = Done<Additions> | { status: 'again'; again: readonly Again[] }
+type AddResult = ChangeApplied<AddItemsResult> | { status: 'again'; again: readonly DuplicateItem[] }
 
 /** Returns the additions, and the items with what the rules filled in, such as their usual shop. */
-function settle(result: Result, { items }: Pick<HowAdded, 'items'>) {
-  const added: Additions = 'items' in result ? result : { items: [], each: items.map(() => -1), again: result.again }
-  const settled = items.map((item, index) => {
-    const { type, thousandths, unit, shop } = added.settled?.[index] ?? item
+function resolveAdditions(result: AddResult, { items }: Pick<AddItemsInput, 'items'>) {
+  const added: AddItemsResult =
+    'items' in result ? result : { items: [], each: items.map(() => -1), again: result.again }
+  const resolved = items.map((item, index) => {
+    const { type, thousandths, unit, shop } = added.resolved?.[index] ?? item
     return { ...item, type, thousandths, unit, shop }
   })
-  return { added, settled }
+  return { added, resolved }
 }
 
 /** For each item that was asked for, the id of its row, whether that is new or was there already. */
-const idsIn = ({ items, each, again = [] }: Additions): (number | null)[] =>
-  each.map((place, index) => items[place]?.id ?? again.find(one => one.index === index)?.item.id ?? null)
+const getItemIds = ({ items, each, again: duplicates = [] }: AddItemsResult): (number | null)[] =>
+  each.map(
+    (itemIndex, index) =>
+      items[itemIndex]?.id ?? duplicates.find(duplicate => duplicate.index === index)?.item.id ?? null
+  )
 
 /** A retry of an addition that left nothing to decide. */
-const isPlainReplay = (result: Result): boolean => result.status === 'already' && result.again === undefined
+const isPlainReplay = (result: AddResult): boolean => result.status === 'already' && result.again === undefined
 
 /** The row of each requested item, and whether that is new, was changed, or was on the list already. */
-const rowsIn = ({ items, each, again = [] }: Additions, settled: readonly NewItem[]) =>
-  settled.map(({ type, thousandths, unit, done = false }, index) => {
-    const present = again.find(one => one.index === index)?.item
+const describeRows = ({ items, each, again: duplicates = [] }: AddItemsResult, resolved: readonly NewItem[]) =>
+  resolved.map(({ type, thousandths, unit, done = false }, index) => {
+    const existing = duplicates.find(duplicate => duplicate.index === index)?.item
     const added = items[each[index] ?? -1]
-    const row = { type, thousandths, unit, ...(present ?? added?.after) }
-    const outcome = present ? 'present' : added?.merged === false ? 'created' : 'merged'
+    const row = { type, thousandths, unit, ...(existing ?? added?.after) }
+    const outcome = existing ? 'present' : added?.merged === false ? 'created' : 'merged'
     return { name: row.type, thousandths: row.thousandths, unit: row.unit, isTicked: done, outcome }
   })
 
 /** Whether the user wrote a quantity that the item on the list does not have. */
-const isQuantityDropped = ({ asked, item }: Again): boolean =>
-  asked.thousandths !== item.thousandths && (asked.thousandths !== ONE || asked.unit !== '')
+const isQuantityDropped = ({ requested, item }: DuplicateItem): boolean =>
+  requested.thousandths !== item.thousandths && (requested.thousandths !== QUANTITY_SCALE || requested.unit !== '')
 
 /** What became of each item that was asked for, in words. */
-export function addedInWords(result: Result, how: Omit<HowAdded, 'others'>, language: Language): Said {
-  if (isPlainReplay(result)) return { key: 'flash.alreadyAdded', params: { type: how.items[0]?.type ?? '' } }
-  const { added, settled } = settle(result, how)
-  return addedMessage(settled, added, language, how)
+export function describeAddResult(
+  result: AddResult,
+  input: Omit<AddItemsInput, 'alternatives'>,
+  language: Language
+): MessageDescriptor {
+  if (isPlainReplay(result)) return { key: 'flash.alreadyAdded', params: { type: input.items[0]?.type ?? '' } }
+  const { added, resolved } = resolveAdditions(result, input)
+  return buildAddMessage(resolved, added, language, input)
 }
 
 /** The answer to an addition: what became of each item, and a button for what else may have been meant. */
-export function tellAdded(request: FastifyRequest, json: ListJson, result: Result, how: HowAdded) {
+export function buildAddResponse(
+  request: FastifyRequest,
+  legacyListJson: LegacyListJson,
+  result: AddResult,
+  input: AddItemsInput
+) {
   const { base } = request.list
-  const language = languageOf(request)
-  const message = addedInWords(result, how, language)
-  const { added, settled } = settle(result, how)
+  const language = getRequestLanguage(request)
+  const message = describeAddResult(result, input, language)
+  const { added, resolved } = resolveAdditions(result, input)
   const isNew = result.status === 'done'
-  const action = !isPlainReplay(result) && offerFor({ base, language }, added, settled, how)
+  const action = !isPlainReplay(result) && chooseFollowUpAction({ base, language }, added, resolved, input)
   const flash: Flash = {
     kind: result.status === 'again' ? 'info' : 'success',
     ...message,
@@ -76,34 +94,35 @@ export function tellAdded(request: FastifyRequest, json: ListJson, result: Resul
     status: isNew ? 201 : 200,
     json: {
       status: isNew ? 'added' : result.status,
-      message: textOf(translateFor(request), message),
+      message: translateMessage(getRequestTranslator(request), message),
       ...('version' in result && { version: result.version }),
-      ids: idsIn(added),
-      rows: rowsIn(added, settled),
+      ids: getItemIds(added),
+      rows: describeRows(added, resolved),
       quantityDropped: added.again?.some(isQuantityDropped) ?? false,
-      ...json.answeredBy(request)
+      ...legacyListJson.getServedBy(request)
     }
   }
 }
 
 /** Chooses the button beside the message, which has room for only one. */
-function offerFor(
-  place: Place,
-  { items, again = [] }: Additions,
-  settled: readonly NewItem[],
-  how: HowAdded
+function chooseFollowUpAction(
+  context: FollowUpContext,
+  { items, again: duplicates = [] }: AddItemsResult,
+  resolved: readonly NewItem[],
+  input: AddItemsInput
 ): FlashAction | undefined {
-  if (again.length > 0) return moreOf(place, again)
-  const made = items.filter(({ merged }) => !merged).map(({ id }) => id)
-  if (made.length === 0) return undefined
-  const { items: asked, others, shop = '' } = how
-  if (others.length > 0)
-    return otherReading(
-      place,
-      others.map(one => ({ ...one, shop: one.shop || shop })),
-      made
+  if (duplicates.length > 0) return buildAddMoreAction(context, duplicates)
+  const createdIds = items.filter(({ merged }) => !merged).map(({ id }) => id)
+  if (createdIds.length === 0) return undefined
+  const { items: requested, alternatives, shop = '' } = input
+  if (alternatives.length > 0)
+    return buildReparseAction(
+      context,
+      alternatives.map(alternative => ({ ...alternative, shop: alternative.shop || shop })),
+      createdIds
     )
-  const [item] = settled
-  const hasUsualShop = settled.length === 1 && asked[0]?.shop === '' && how.shop === undefined && item?.shop !== ''
-  return item && hasUsualShop ? anywhere(place, item, made) : undefined
+  const [item] = resolved
+  const hasUsualShop =
+    resolved.length === 1 && requested[0]?.shop === '' && input.shop === undefined && item?.shop !== ''
+  return item && hasUsualShop ? buildRemoveShopAction(context, item, createdIds) : undefined
 }

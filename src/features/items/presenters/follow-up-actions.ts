@@ -1,70 +1,81 @@
 import type { FlashAction } from '../../../http/response/respond.ts'
-import type { Language, Said } from '../../../i18n/index.ts'
-import { amountBeside } from '../../../lists/items/quantity.ts'
-import type { Again, NewItem } from '../../../lists/items/service.ts'
-import { listAsText, type TextItem } from '../../../lists/quick-entry/format.ts'
+import type { Language, MessageDescriptor } from '../../../i18n/index.ts'
+import { formatAmountLabel } from '../../../lists/items/quantity.ts'
+import type { DuplicateItem, NewItem } from '../../../lists/items/service.ts'
+import { formatListAsText, type TextItem } from '../../../lists/quick-entry/format.ts'
 
 /** The route and the field to which a message's button posts the items that it adds. */
-export const OFFERS = { page: 'mais', field: 'linhas' }
+export const FOLLOW_UP_FORM = { page: 'mais', field: 'linhas' }
 
 /** The most that a button may carry, because its message has to fit into a cookie. */
-const MAX_BYTES = 1500
+const MAX_VALUE_BYTES = 1500
 
-type Wanted = Pick<TextItem, 'name' | 'thousandths' | 'unit' | 'shop'>
+type FollowUpItem = Pick<TextItem, 'name' | 'thousandths' | 'unit' | 'shop'>
 
 /** The list that a message is about, and the language that it is in. */
-export interface Place {
+export interface FollowUpContext {
   base: string
   language: Language
 }
 
 /** A button that adds items, in the place of those numbered `insteadOf`; undefined where there are too many items for it. */
-function toAdd(
-  { base, language }: Place,
-  said: Said,
-  items: readonly Wanted[],
-  insteadOf: readonly number[] = []
+function buildAddAction(
+  { base, language }: FollowUpContext,
+  label: MessageDescriptor,
+  items: readonly FollowUpItem[],
+  replacedIds: readonly number[] = []
 ): FlashAction | undefined {
   const lines = items.map(({ name, thousandths, unit, shop }) => ({
     ...{ name, thousandths, unit, shop },
     ...{ note: '', done: false }
   }))
-  const value = `${insteadOf.join()}:${listAsText(lines, language)}`
-  return Buffer.byteLength(JSON.stringify(value)) > MAX_BYTES
+  const value = `${replacedIds.join()}:${formatListAsText(lines, language)}`
+  return Buffer.byteLength(JSON.stringify(value)) > MAX_VALUE_BYTES
     ? undefined
-    : { ...said, path: `${base}/${OFFERS.page}`, name: OFFERS.field, value }
+    : { ...label, path: `${base}/${FOLLOW_UP_FORM.page}`, name: FOLLOW_UP_FORM.field, value }
 }
 
 /** What `toAdd` wrote, as ids and lines; undefined for anything else. */
-export function offered(value: string): { ids: string[]; text: string } | undefined {
+export function parseFollowUpValue(value: string): { ids: string[]; text: string } | undefined {
   const [, ids = '', text] = /^([\d,]*):(.+)$/s.exec(value) ?? []
   return text === undefined ? undefined : { ids: ids.split(',').filter(Boolean), text }
 }
 
 /** The button for items that are already on the list: it adds more of them, or sets the quantity that was written. */
-export function moreOf(place: Place, again: readonly Again[]): FlashAction | undefined {
-  const items = again.map(({ asked: { thousandths }, item: { type: name, unit, shop } }) => ({
+export function buildAddMoreAction(
+  context: FollowUpContext,
+  duplicates: readonly DuplicateItem[]
+): FlashAction | undefined {
+  const items = duplicates.map(({ requested: { thousandths }, item: { type: name, unit, shop } }) => ({
     ...{ name, thousandths, unit, shop }
   }))
-  const [only, second] = again
-  if (!only || second) return toAdd(place, { key: 'offer.each' }, items)
-  const { asked, item } = only
-  const amount = amountBeside(asked.thousandths, item.unit, place.language)
-  if (amount === '') return toAdd(place, { key: 'offer.one' }, items)
-  if (asked.thousandths === item.thousandths) return toAdd(place, { key: 'offer.amount', params: { amount } }, items)
-  const value = `${item.id}=${asked.thousandths}`
-  return { key: 'offer.quantity', params: { amount }, path: `${place.base}/quantidade`, name: 'step', value }
+  const [only, second] = duplicates
+  if (!only || second) return buildAddAction(context, { key: 'offer.each' }, items)
+  const { requested, item } = only
+  const amount = formatAmountLabel(requested.thousandths, item.unit, context.language)
+  if (amount === '') return buildAddAction(context, { key: 'offer.one' }, items)
+  if (requested.thousandths === item.thousandths)
+    return buildAddAction(context, { key: 'offer.amount', params: { amount } }, items)
+  const value = `${item.id}=${requested.thousandths}`
+  return { key: 'offer.quantity', params: { amount }, path: `${context.base}/quantidade`, name: 'step', value }
 }
 
 /** The button that reads a line the other way: as several items, or as one. */
-export const otherReading = (place: Place, items: readonly Wanted[], insteadOf: readonly number[]) =>
-  toAdd(
-    place,
+export const buildReparseAction = (
+  context: FollowUpContext,
+  items: readonly FollowUpItem[],
+  replacedIds: readonly number[]
+) =>
+  buildAddAction(
+    context,
     items.length === 1 ? { key: 'offer.isOne' } : { key: 'offer.isMany', params: { count: items.length } },
     items,
-    insteadOf
+    replacedIds
   )
 
 /** The button that takes the remembered shop off a new item. */
-export const anywhere = (place: Place, { type: name, thousandths, unit }: NewItem, insteadOf: readonly number[]) =>
-  toAdd(place, { key: 'list.anywhere' }, [{ name, thousandths, unit, shop: '' }], insteadOf)
+export const buildRemoveShopAction = (
+  context: FollowUpContext,
+  { type: name, thousandths, unit }: NewItem,
+  replacedIds: readonly number[]
+) => buildAddAction(context, { key: 'list.anywhere' }, [{ name, thousandths, unit, shop: '' }], replacedIds)

@@ -1,47 +1,49 @@
 import type { FastifyReply, FastifyRequest } from 'fastify'
-import { nameOfList } from '../../../http/auth/list-access.ts'
-import { fieldsOf } from '../../../http/request/body-parser.ts'
-import { languageOf } from '../../../http/request/language.ts'
-import type { Wrong } from '../../../http/response/respond.ts'
-import { entryForm, quickForm } from '../../../lists/items/schema.ts'
-import type { Carts } from '../../../lists/items/service.ts'
-import { newKey } from '../../../shared/crypto.ts'
-import { notFound } from '../../../shared/errors.ts'
-import { type RawForm, typed } from '../../../shared/form-schema.ts'
-import { fold } from '../../../shared/text.ts'
-import { addressOf, filterIn } from '../forms/filter.ts'
-import { asShown, type ShownRow, showList } from './list-view.ts'
+import { listDisplayName } from '../../../http/auth/list-access.ts'
+import { getFormBody } from '../../../http/request/body-parser.ts'
+import { getRequestLanguage } from '../../../http/request/language.ts'
+import type { FormErrors } from '../../../http/response/respond.ts'
+import { itemFieldsForm, quickEntryForm } from '../../../lists/items/schema.ts'
+import type { ItemService } from '../../../lists/items/service.ts'
+import { generateUniqueKey } from '../../../shared/crypto.ts'
+import { notFoundError } from '../../../shared/errors.ts'
+import { type RawForm, rawValue } from '../../../shared/form-schema.ts'
+import { foldText } from '../../../shared/text.ts'
+import { buildListUrl, parseListFilter } from '../forms/filter.ts'
+import { buildListPageView, type ListViewRow, toItemView } from './list-view.ts'
 
 /** What is in the two forms that add items, and the key under which either is sent. */
-export interface Typed {
+export interface AddFormState {
   entry: string
   form: Record<string, string> & { operation: string }
   /** Whether the list's text field was sent, and not the form with separate fields. */
   isQuick: boolean
 }
 
-export function typedIn(raw: RawForm, isQuick: boolean): Typed {
-  const operation = typed(raw, 'operation') || newKey()
-  return { entry: typed(raw, 'entry'), form: { ...entryForm.typed(raw), operation }, isQuick }
+export function getAddFormState(raw: RawForm, isQuick: boolean): AddFormState {
+  const operation = rawValue(raw, 'operation') || generateUniqueKey()
+  return { entry: rawValue(raw, 'entry'), form: { ...itemFieldsForm.rawValues(raw), operation }, isQuick }
 }
 
-export type ShowList = ReturnType<typeof listHtml>
+export type ListPageRenderer = ReturnType<typeof createListPageRenderer>
 
 /** Returns a function that renders the list's page, or the new-item page if its form was sent. */
-export function listHtml({ carts }: { carts: Carts }) {
-  return async (request: FastifyRequest, reply: FastifyReply, was: Typed, wrong: Wrong) => {
+export function createListPageRenderer({ itemService }: { itemService: ItemService }) {
+  return async (request: FastifyRequest, reply: FastifyReply, formState: AddFormState, formErrors: FormErrors) => {
     const { list } = request
     const { base } = list
-    const view = await carts.view(request.db, list)
-    if (!view) throw notFound()
-    const filter = filterIn(request.method === 'POST' ? fieldsOf(request) : request.query)
-    const { groups, done, ticked, page, pages: pageCount, shops } = showList(view.items, view.ordering, filter)
-    if (!was.isQuick) return reply.page('items/new-item', { base, shops, fields: entryForm.fields, ...was, ...wrong })
-    const lang = languageOf(request)
-    const tickedBy = view.isShared && done.length > 0 ? await carts.tickedBy(request.db, list, view.list.id) : undefined
-    const shown = (rows: readonly ShownRow[]) => rows.map(row => asShown(row, lang, tickedBy))
+    const view = await itemService.findListView(request.db, list)
+    if (!view) throw notFoundError()
+    const filter = parseListFilter(request.method === 'POST' ? getFormBody(request) : request.query)
+    const { groups, done, ticked, page, pages: pageCount, shops } = buildListPageView(view.items, view.ordering, filter)
+    if (!formState.isQuick)
+      return reply.page('items/new-item', { base, shops, fields: itemFieldsForm.fields, ...formState, ...formErrors })
+    const lang = getRequestLanguage(request)
+    const tickedBy =
+      view.isShared && done.length > 0 ? await itemService.findTickAuthors(request.db, list, view.list.id) : undefined
+    const presentRows = (rows: readonly ListViewRow[]) => rows.map(row => toItemView(row, lang, tickedBy))
     return reply.page('items/list', {
-      heading: nameOfList(request, view.list),
+      heading: listDisplayName(request, view.list),
       isNamed: view.list.name !== '',
       number: view.list.id,
       version: view.list.version,
@@ -49,23 +51,23 @@ export function listHtml({ carts }: { carts: Carts }) {
       base,
       // A first list on which nothing was written yet is a new customer's.
       isUsed: view.list.version > 0 || !view.list.isFirst,
-      shops: shops.map(shop => ({ shop, isHere: fold(shop) === fold(filter.shop ?? '') })),
-      quickFields: quickForm.fields,
+      shops: shops.map(shop => ({ shop, isHere: foldText(shop) === foldText(filter.shop ?? '') })),
+      quickFields: quickEntryForm.fields,
       hasRows: groups.length > 0 || done.length > 0,
-      groups: groups.map(({ shop, rows }) => ({ shop, rows: shown(rows) })),
-      basket: shown(done),
+      groups: groups.map(({ shop, rows }) => ({ shop, rows: presentRows(rows) })),
+      basket: presentRows(done),
       ticked,
       pages: pageCount,
       was: done.map(({ item }) => `${item.id}:${item.version}`).join(),
-      operation: newKey(),
+      operation: generateUniqueKey(),
       isOneShop: filter.shop !== undefined,
       shop: filter.shop ?? '',
       pageNumber: page,
-      src: addressOf(list, { ...filter, page }),
-      older: page < pageCount ? addressOf(list, { ...filter, page: page + 1 }) : null,
-      newer: page > 1 ? addressOf(list, { ...filter, page: page - 1 }) : null,
-      ...was,
-      ...wrong
+      src: buildListUrl(list, { ...filter, page }),
+      older: page < pageCount ? buildListUrl(list, { ...filter, page: page + 1 }) : null,
+      newer: page > 1 ? buildListUrl(list, { ...filter, page: page - 1 }) : null,
+      ...formState,
+      ...formErrors
     })
   }
 }

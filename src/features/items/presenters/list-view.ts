@@ -1,15 +1,15 @@
-import { type Language, translator } from '../../../i18n/index.ts'
-import { amountBeside } from '../../../lists/items/quantity.ts'
+import { getTranslatorForLanguage, type Language } from '../../../i18n/index.ts'
+import { formatAmountLabel } from '../../../lists/items/quantity.ts'
 import type { Item } from '../../../lists/items/service.ts'
-import { type Group, groupByShop, type Ordering, onlyShop } from '../../../lists/shops/groups.ts'
-import type { Filter } from '../forms/filter.ts'
+import { findShopGroup, groupByShop, type ShopGroup, type ShopOrdering } from '../../../lists/shops/groups.ts'
+import type { ListFilter } from '../forms/filter.ts'
 
 /** Rows on one page of a long list, and those of its basket below them. */
-export const SHOWN_ROWS = 500
-const SHOWN_TICKED = 200
+export const LIST_ROWS_PER_PAGE = 500
+const TICKED_ROWS_PER_PAGE = 200
 
 /** What a page shows of an item. */
-interface ShownItem {
+interface ItemView {
   id: number
   /** The id of its row. An item that may be bought in several shops has a row in each. */
   row: string
@@ -26,31 +26,31 @@ interface ShownItem {
   tickedBy: string | undefined
 }
 
-export interface ShownRow {
+export interface ListViewRow {
   /** See `ShownItem`. */
   row: string
   item: Item
 }
 
-interface ShownList {
+interface ListPageView {
   /** The shops that have open items, on any page of the list. */
   shops: string[]
-  groups: { shop: string; rows: ShownRow[] }[]
-  done: ShownRow[]
+  groups: { shop: string; rows: ListViewRow[] }[]
+  done: ListViewRow[]
   /** The number of ticked items; `done` has those of this page. */
   ticked: number
   page: number
   pages: number
 }
 
-export function asShown(
-  { item, row }: ShownRow,
+export function toItemView(
+  { item, row }: ListViewRow,
   lang: Language,
   tickedBy?: ReadonlyMap<number, string | null>
-): ShownItem {
+): ItemView {
   const { id, version, doneAt, type, note, shop, unit, thousandths, pictures } = item
-  const amount = amountBeside(thousandths, unit, lang)
-  const who = tickedBy?.get(id)
+  const amount = formatAmountLabel(thousandths, unit, lang)
+  const tickerName = tickedBy?.get(id)
   return {
     id,
     row,
@@ -62,7 +62,7 @@ export function asShown(
     amount,
     label: amount ? `${type}, ${amount}` : type,
     hasPictures: pictures !== null,
-    tickedBy: who === null ? translator(lang)('history.guest') : who?.split(' ', 1)[0]
+    tickedBy: tickerName === null ? getTranslatorForLanguage(lang)('history.guest') : tickerName?.split(' ', 1)[0]
   }
 }
 
@@ -70,42 +70,43 @@ export function asShown(
  * The list as a page shows it: what is still to be bought by shop, in the account's order, and what is ticked below. In the view of
  * one shop, what may be bought anywhere comes below what is of that shop.
  */
-export function showList(items: readonly Item[], ordering: Ordering, filter: Filter): ShownList {
+export function buildListPageView(items: readonly Item[], ordering: ShopOrdering, filter: ListFilter): ListPageView {
   const open = groupByShop(
     items.filter(item => item.doneAt === null),
     ordering
   )
   const ticked = items.filter(item => item.doneAt !== null)
   const { shop } = filter
-  const inView = (all: Group<Item>[]) =>
-    shop === undefined ? all : [...new Set([shop, ''])].flatMap(one => onlyShop(all, one) ?? [])
-  const groups = inView(open)
-  const done = shop === undefined ? ticked : ticked.filter(item => inView(groupByShop([item], ordering)).length > 0)
+  const applyShopFilter = (groups: ShopGroup<Item>[]) =>
+    shop === undefined ? groups : [...new Set([shop, ''])].flatMap(name => findShopGroup(groups, name) ?? [])
+  const groups = applyShopFilter(open)
+  const done =
+    shop === undefined ? ticked : ticked.filter(item => applyShopFilter(groupByShop([item], ordering)).length > 0)
 
   // Every page has a part of the basket: otherwise it could be cleared from the last page only.
-  const rows = groups.reduce((sum, group) => sum + group.items.length, 0)
-  const baskets = Math.max(1, Math.ceil(done.length / SHOWN_TICKED))
-  const pages = Math.max(1, Math.ceil(rows / SHOWN_ROWS), baskets)
+  const rowCount = groups.reduce((sum, group) => sum + group.items.length, 0)
+  const basketPages = Math.max(1, Math.ceil(done.length / TICKED_ROWS_PER_PAGE))
+  const pages = Math.max(1, Math.ceil(rowCount / LIST_ROWS_PER_PAGE), basketPages)
   const page = Math.min(Math.max(filter.page, 1), pages)
-  const basketStart = (Math.min(page, baskets) - 1) * SHOWN_TICKED
-  let skip = (page - 1) * SHOWN_ROWS
-  let room = SHOWN_ROWS
-  const seen = new Set<number>()
-  const take = (from: readonly Item[], group: number): ShownRow[] => {
-    const part = from.slice(skip, skip + room)
-    skip = Math.max(0, skip - from.length)
-    room -= part.length
+  const basketStart = (Math.min(page, basketPages) - 1) * TICKED_ROWS_PER_PAGE
+  let skip = (page - 1) * LIST_ROWS_PER_PAGE
+  let remaining = LIST_ROWS_PER_PAGE
+  const renderedIds = new Set<number>()
+  const take = (groupItems: readonly Item[], groupIndex: number): ListViewRow[] => {
+    const part = groupItems.slice(skip, skip + remaining)
+    skip = Math.max(0, skip - groupItems.length)
+    remaining -= part.length
     return part.map(item => {
-      const row = seen.has(item.id) ? `item-${item.id}-${group}` : `item-${item.id}`
-      seen.add(item.id)
+      const row = renderedIds.has(item.id) ? `item-${item.id}-${groupIndex}` : `item-${item.id}`
+      renderedIds.add(item.id)
       return { row, item }
     })
   }
-  const inBasket = done.slice(basketStart, basketStart + SHOWN_TICKED)
+  const inBasket = done.slice(basketStart, basketStart + TICKED_ROWS_PER_PAGE)
   return {
     shops: open.flatMap(({ shop }) => shop || []),
     groups: groups
-      .map((group, number) => ({ shop: group.shop, rows: take(group.items, number) }))
+      .map((group, index) => ({ shop: group.shop, rows: take(group.items, index) }))
       .filter(group => group.rows.length > 0),
     done: inBasket.map(item => ({ row: `item-${item.id}`, item })),
     ticked: done.length,

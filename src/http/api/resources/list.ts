@@ -1,14 +1,15 @@
 import type { ListInfo } from '../../../lists/items/service.ts'
-import type { CountedListInfo } from '../../../lists/service.ts'
+import type { ListSummary } from '../../../lists/service.ts'
 
-export const momentOf = (at: number | null) => (at === null ? null : new Date(at).toISOString())
-export const describeList = ({ id, name, version, isFirst, isTemplate, putAwayAt }: ListInfo) => ({
+export const toIsoDateOrNull = (timestamp: number | null) =>
+  timestamp === null ? null : new Date(timestamp).toISOString()
+export const toBaseListJson = ({ id, name, version, isFirst, isTemplate, putAwayAt }: ListInfo) => ({
   ...{ id: String(id), name, version, isFirst, isTemplate },
-  putAwayAt: momentOf(putAwayAt)
+  putAwayAt: toIsoDateOrNull(putAwayAt)
 })
 /** A list as programs have it. */
-export const listAsJson = ({ open, done, role, ...list }: CountedListInfo) => ({
-  ...describeList(list),
+export const toListJson = ({ open, done, role, ...list }: ListSummary) => ({
+  ...toBaseListJson(list),
   open,
   done,
   role

@@ -1,10 +1,10 @@
 import Type, { type Static } from 'typebox'
 import type { ListId } from '../../../lists/access.ts'
-import { hashesIn, MAX_OF_ITEM } from '../../../lists/pictures/hashes.ts'
-import { API } from '../plugin.ts'
-import { ref } from '../response-schemas.ts'
+import { MAX_PICTURES_PER_ITEM, parsePictureHashes } from '../../../lists/pictures/hashes.ts'
+import { API_PREFIX } from '../plugin.ts'
+import { schemaRef } from '../response-schemas.ts'
 
-const hash = '3b8f0c52d6f14c0f7c1f0f3a9a1e5a2d6f0b9a7c4d2e1f8a5b6c7d8e9f001122'
+const EXAMPLE_HASH = '3b8f0c52d6f14c0f7c1f0f3a9a1e5a2d6f0b9a7c4d2e1f8a5b6c7d8e9f001122'
 
 const fields = {
   id: Type.String({ description: 'The SHA-256 of the JPEG that is kept, in hexadecimal digits.' }),
@@ -12,29 +12,29 @@ const fields = {
   url: Type.String({ format: 'uri-reference', description: 'Its path: upright, at most 1,600 pixels on each side.' }),
   thumbnailUrl: Type.String({ format: 'uri-reference', description: 'The path of a square of 240 pixels.' })
 }
-const EXAMPLE = {
-  id: hash,
+const EXAMPLE_PICTURE = {
+  id: EXAMPLE_HASH,
   type: 'image/jpeg',
-  url: `${API}/lists/7/items/17/pictures/${hash}`,
-  thumbnailUrl: `${API}/lists/7/items/17/pictures/${hash}/thumbnail`
+  url: `${API_PREFIX}/lists/7/items/17/pictures/${EXAMPLE_HASH}`,
+  thumbnailUrl: `${API_PREFIX}/lists/7/items/17/pictures/${EXAMPLE_HASH}/thumbnail`
 }
 
 const pictureSchema = Type.Object(fields, {
   $id: 'Picture',
   description: 'A picture of an item.',
-  examples: [EXAMPLE]
+  examples: [EXAMPLE_PICTURE]
 })
 type PictureJson = Static<typeof pictureSchema>
 
 /** As a field of what has pictures. */
-export const picturesField = Type.Array(Type.Unsafe<PictureJson>(ref('Picture')), {
-  maxItems: MAX_OF_ITEM,
+export const picturesFieldSchema = Type.Array(Type.Unsafe<PictureJson>(schemaRef('Picture')), {
+  maxItems: MAX_PICTURES_PER_ITEM,
   description: 'Its pictures, the oldest first.'
 })
 
 const picturesSchema = Type.Object(
-  { version: Type.Integer({ description: 'The `version` of the item.' }), pictures: picturesField },
-  { $id: 'Pictures', description: 'The pictures of an item.', examples: [{ version: 12, pictures: [EXAMPLE] }] }
+  { version: Type.Integer({ description: 'The `version` of the item.' }), pictures: picturesFieldSchema },
+  { $id: 'Pictures', description: 'The pictures of an item.', examples: [{ version: 12, pictures: [EXAMPLE_PICTURE] }] }
 )
 
 const addedPictureSchema = Type.Object(
@@ -46,7 +46,7 @@ const addedPictureSchema = Type.Object(
   {
     $id: 'AddedPicture',
     description: 'A picture, as it was added.',
-    examples: [{ ...EXAMPLE, list: '7', version: 12 }]
+    examples: [{ ...EXAMPLE_PICTURE, list: '7', version: 12 }]
   }
 )
 
@@ -54,10 +54,10 @@ const addedPictureSchema = Type.Object(
 export const pictureSchemas = [pictureSchema, picturesSchema, addedPictureSchema]
 
 /** A picture as the API names it; `item`: the id of its item. */
-export function pictureAsJson(hash: string, list: ListId, item: string): PictureJson {
-  const url = `${API}/lists/${list}/items/${item}/pictures/${hash}`
+export function toPictureJson(hash: string, list: ListId, itemId: string): PictureJson {
+  const url = `${API_PREFIX}/lists/${list}/items/${itemId}/pictures/${hash}`
   return { id: hash, type: 'image/jpeg', url, thumbnailUrl: `${url}/thumbnail` }
 }
 
-export const picturesAsJson = (pictures: string | null, list: ListId, item: string): PictureJson[] =>
-  hashesIn(pictures).map(hash => pictureAsJson(hash, list, item))
+export const toPicturesJson = (pictures: string | null, list: ListId, itemId: string): PictureJson[] =>
+  parsePictureHashes(pictures).map(hash => toPictureJson(hash, list, itemId))

@@ -1,57 +1,69 @@
-import { ONE, readUnit } from '../../items/quantity.ts'
-import { readAlone } from '../../quick-entry/amount.ts'
-import { MAX_LINE } from '../../quick-entry/entries.ts'
-import { readLine } from '../../quick-entry/line.ts'
-import type { FileItem } from '../types.ts'
-import { type Notation, numberIn, readNumber } from './numbers.ts'
-import type { Cells } from './table.ts'
+import { parseUnitField, QUANTITY_SCALE } from '../../items/quantity.ts'
+import { parseBareAmount } from '../../quick-entry/amount.ts'
+import { MAX_LINE_LENGTH } from '../../quick-entry/entries.ts'
+import { parseItemLine } from '../../quick-entry/line.ts'
+import type { ItemData } from '../types.ts'
+import { extractLeadingNumber, type NumberNotation, parseCellNumber } from './numbers.ts'
+import type { CellGetter } from './table.ts'
 
 /** A quantity and its unit, each of which may be in the other's cell, or with the name. */
 
 /** The number of a row as it is written, and its unit; undefined where it has one that no item can have. */
-export function numberCells(of: Cells): { number: string; unit: string | undefined } {
-  const text = of('quantity')
-  const number = numberIn(text)
-  const behind = text.slice(number.length).trim()
+export function splitQuantityCells(getCell: CellGetter): { number: string; unit: string | undefined } {
+  const text = getCell('quantity')
+  const number = extractLeadingNumber(text)
+  const suffix = text.slice(number.length).trim()
   // `2 a 3`.
-  return { number, unit: /\d/.test(behind) ? undefined : readUnit(behind || of('unit')).value }
+  return { number, unit: /\d/.test(suffix) ? undefined : parseUnitField(suffix || getCell('unit')).value }
 }
 
-type Counted = Pick<FileItem, 'type' | 'thousandths' | 'unit' | 'shop' | 'done'> & {
+type RowAmount = Pick<ItemData, 'type' | 'thousandths' | 'unit' | 'shop' | 'done'> & {
   /** The warning to show for this row. */
-  doubt?: 'file.rounded' | 'file.thousands' | 'file.quantity'
+  warning?: 'file.rounded' | 'file.thousands' | 'file.quantity'
   /** The other notation makes another number of it. */
-  isOpen?: boolean
+  isAmbiguous?: boolean
   /** Columns of which nothing was read. */
-  left: readonly ('quantity' | 'unit')[]
+  unusedColumns: readonly ('quantity' | 'unit')[]
 }
 
 /** Reports the unit column as unread if it disagrees with the unit beside the number. */
-const otherUnit = (of: Cells, unit: string): 'unit'[] => (readUnit(of('unit') || unit).value === unit ? [] : ['unit'])
+const findUnusedUnitColumn = (getCell: CellGetter, unit: string): 'unit'[] =>
+  parseUnitField(getCell('unit') || unit).value === unit ? [] : ['unit']
 
-export function readCounted(of: Cells, notation: Notation, sign: string): Counted {
-  const named = { type: of('name'), thousandths: ONE, unit: '', shop: '', done: false }
-  if (of('quantity') === '') return withinName(of, named)
-  const { number, unit } = numberCells(of)
-  const read = number === '' || unit === undefined ? undefined : readNumber(number, notation, sign)
-  if (read && unit !== undefined) {
-    const { thousandths, isOpen, isRounded } = read
-    const isOpenHere = isOpen && notation.by !== 'file'
-    const doubt = isRounded ? 'file.rounded' : isOpenHere && notation.by === 'guess' ? 'file.thousands' : undefined
-    return { ...named, thousandths, unit, isOpen: isOpenHere, ...(doubt && { doubt }), left: otherUnit(of, unit) }
+export function parseRowAmount(getCell: CellGetter, notation: NumberNotation, delimiter: string): RowAmount {
+  const defaults = { type: getCell('name'), thousandths: QUANTITY_SCALE, unit: '', shop: '', done: false }
+  if (getCell('quantity') === '') return parseAmountInName(getCell, defaults)
+  const { number, unit } = splitQuantityCells(getCell)
+  const parsed = number === '' || unit === undefined ? undefined : parseCellNumber(number, notation, delimiter)
+  if (parsed && unit !== undefined) {
+    const { thousandths, isAmbiguous, isRounded } = parsed
+    const isUnresolved = isAmbiguous && notation.source !== 'file'
+    const warning = isRounded
+      ? 'file.rounded'
+      : isUnresolved && notation.source === 'guess'
+        ? 'file.thousands'
+        : undefined
+    return {
+      ...defaults,
+      thousandths,
+      unit,
+      isAmbiguous: isUnresolved,
+      ...(warning && { warning }),
+      unusedColumns: findUnusedUnitColumn(getCell, unit)
+    }
   }
   // `½`, `meia dúzia`, `2 x`.
-  const whole = readAlone(`${of('quantity')} ${of('unit')}`.trim())
-  const amount = whole ?? readAlone(of('quantity'))
-  if (!amount) return { ...named, doubt: 'file.quantity', left: ['quantity', 'unit'] }
-  return { ...named, ...amount, left: whole ? [] : otherUnit(of, amount.unit) }
+  const combined = parseBareAmount(`${getCell('quantity')} ${getCell('unit')}`.trim())
+  const amount = combined ?? parseBareAmount(getCell('quantity'))
+  if (!amount) return { ...defaults, warning: 'file.quantity', unusedColumns: ['quantity', 'unit'] }
+  return { ...defaults, ...amount, unusedColumns: combined ? [] : findUnusedUnitColumn(getCell, amount.unit) }
 }
 
 /** `2 kg batatas` in the column of names, as one writes it into the field. */
-function withinName(of: Cells, named: Omit<Counted, 'left'>): Counted {
-  const { value } = named.type.length > MAX_LINE ? {} : readLine(named.type)
-  const unit = readUnit(of('unit')).value
-  const read = value ? { type: value.name, thousandths: value.thousandths, shop: value.shop, done: value.done } : {}
-  const own = value?.said.unit || unit === undefined ? (value?.unit ?? '') : unit
-  return { ...named, ...read, unit: own, left: otherUnit(of, own) }
+function parseAmountInName(getCell: CellGetter, defaults: Omit<RowAmount, 'unusedColumns'>): RowAmount {
+  const { value } = defaults.type.length > MAX_LINE_LENGTH ? {} : parseItemLine(defaults.type)
+  const unit = parseUnitField(getCell('unit')).value
+  const parsed = value ? { type: value.name, thousandths: value.thousandths, shop: value.shop, done: value.done } : {}
+  const itemUnit = value?.explicit.unit || unit === undefined ? (value?.unit ?? '') : unit
+  return { ...defaults, ...parsed, unit: itemUnit, unusedColumns: findUnusedUnitColumn(getCell, itemUnit) }
 }

@@ -1,103 +1,108 @@
-import { type FieldError, fail } from '../../../shared/field-error.ts'
-import { CONTROL, isLonger, lengthOf, withoutUnseen } from '../../../shared/text.ts'
-import { ONE } from '../../items/quantity.ts'
-import { entryForm, MAX_ITEMS } from '../../items/schema.ts'
-import { MAX_NOTE } from '../../quick-entry/entries.ts'
-import { MAX_NAME } from '../../schema.ts'
-import { type FileItem, type FileList, MAX_LINES, type NotRead, type ReadFile } from '../types.ts'
+import { type FieldError, failField } from '../../../shared/field-error.ts'
+import { CONTROL_CHARACTER_CLASS, countCodePoints, isLongerThan, stripInvisible } from '../../../shared/text.ts'
+import { QUANTITY_SCALE } from '../../items/quantity.ts'
+import { itemFieldsForm, MAX_ITEMS } from '../../items/schema.ts'
+import { MAX_NOTE_LENGTH } from '../../quick-entry/entries.ts'
+import { MAX_LIST_NAME_LENGTH } from '../../schema.ts'
+import { type ItemData, type ListData, MAX_IMPORT_LINES, type ParsedFile, type ParseFailure } from '../types.ts'
 
 /** More is refused at once: reading it would hold a web server up. */
-export const tooMany: NotRead = { why: { key: 'file.tooMany', params: { max: MAX_ITEMS } } }
+export const TOO_MANY_ITEMS: ParseFailure = { why: { key: 'file.tooMany', params: { max: MAX_ITEMS } } }
 
-const MAX_SHOWN = 80
+const MAX_EXCERPT_LENGTH = 80
 /** Reading stops at this many lists, which is more than an account may have. */
 const MAX_LISTS = 1000
 
-const shortened = (text: string, max = MAX_SHOWN): string =>
-  isLonger(text, max) ? `${[...text.slice(0, 2 * max)].slice(0, max - 1).join('')}…` : text
+const truncate = (text: string, max = MAX_EXCERPT_LENGTH): string =>
+  isLongerThan(text, max) ? `${[...text.slice(0, 2 * max)].slice(0, max - 1).join('')}…` : text
 
 /** Of a longer text only the beginning is looked at: it is too long for any field, and patterns would take their time. */
-export const MAX_FAR = 4 * MAX_NOTE
+export const MAX_SCANNED_LENGTH = 4 * MAX_NOTE_LENGTH
 
 /** Cells and JSON may have several lines where an item has one. */
-const breaks = /[\t\n\v\f\r\u0085\u2028\u2029]+/g
-const inOneLine = (text: string): string => text.replace(breaks, ' ').trim()
+const LINE_BREAKS = /[\t\n\v\f\r\u0085\u2028\u2029]+/g
+const toSingleLine = (text: string): string => text.replace(LINE_BREAKS, ' ').trim()
 
-const controls = new RegExp(`[${CONTROL}]`, 'gu')
+const CONTROL_CHARACTERS = new RegExp(`[${CONTROL_CHARACTER_CLASS}]`, 'gu')
 const cleanName = (name: string): string =>
-  withoutUnseen(inOneLine(name.slice(0, MAX_FAR)).replace(controls, '')).trim()
+  stripInvisible(toSingleLine(name.slice(0, MAX_SCANNED_LENGTH)).replace(CONTROL_CHARACTERS, '')).trim()
 
 /** Makes a name that a list may have of any text. */
-export const asListName = (name: string): string => shortened(cleanName(name), MAX_NAME)
+export const toListName = (name: string): string => truncate(cleanName(name), MAX_LIST_NAME_LENGTH)
 
-const { type, thousandths, unit, shop, note } = entryForm.fields
+const { type, thousandths, unit, shop, note } = itemFieldsForm.fields
 
 /** Collects the lists and remarks of a file, and validates each item. */
-export function gathering() {
-  const found: ReadFile = { lists: [], unread: [], doubts: [] }
+export function createImportCollector() {
+  const parsed: ParsedFile = { lists: [], unread: [], doubts: [] }
   let count = 0
-  const isFull = () => count > MAX_ITEMS || found.lists.length > MAX_LISTS || found.unread.length > MAX_LINES
+  const isFull = () => count > MAX_ITEMS || parsed.lists.length > MAX_LISTS || parsed.unread.length > MAX_IMPORT_LINES
 
-  const remarkOn = (remarks: ReadFile['unread']) => (text: string, why: FieldError, line?: number) => {
-    remarks.push({ ...(line !== undefined && { line }), text: shortened(inOneLine(text.slice(0, MAX_FAR))), why })
+  const createReporter = (remarks: ParsedFile['unread']) => (text: string, why: FieldError, line?: number) => {
+    remarks.push({
+      ...(line !== undefined && { line }),
+      text: truncate(toSingleLine(text.slice(0, MAX_SCANNED_LENGTH))),
+      why
+    })
   }
-  const unread = remarkOn(found.unread)
-  const doubt = remarkOn(found.doubts)
+  const reportSkipped = createReporter(parsed.unread)
+  const reportWarning = createReporter(parsed.doubts)
 
   /** Cuts a note that is too long, with a warning. */
-  function fittingNote(text: string, line: number | undefined): string {
-    const whole = withoutUnseen(
+  function truncateNote(text: string, line: number | undefined): string {
+    const cleaned = stripInvisible(
       text
-        .slice(0, MAX_FAR)
+        .slice(0, MAX_SCANNED_LENGTH)
         .replace(/\r\n?|[\u0085\u2028\u2029]/g, '\n')
         .replace(/[\t\v\f]/g, ' ')
     ).trim()
-    if (!isLonger(whole, MAX_NOTE)) return whole
-    doubt(whole, { key: 'file.noteCut', params: { max: MAX_NOTE } }, line)
-    return [...whole.slice(0, 2 * MAX_NOTE)].slice(0, MAX_NOTE).join('').trim()
+    if (!isLongerThan(cleaned, MAX_NOTE_LENGTH)) return cleaned
+    reportWarning(cleaned, { key: 'file.noteCut', params: { max: MAX_NOTE_LENGTH } }, line)
+    return [...cleaned.slice(0, 2 * MAX_NOTE_LENGTH)].slice(0, MAX_NOTE_LENGTH).join('').trim()
   }
 
   return {
-    found,
-    unread,
-    doubt,
+    parsed,
+    reportSkipped,
+    reportWarning,
 
     /** A list to put items on. */
-    list(name: string, isTemplate = false): FileList {
-      const whole = cleanName(name)
-      const list = { name: asListName(whole), isTemplate, items: [] }
-      if (lengthOf(list.name) < lengthOf(whole)) doubt(whole, fail('field.tooLong', { max: MAX_NAME }).error)
-      found.lists.push(list)
+    addList(name: string, isTemplate = false): ListData {
+      const cleaned = cleanName(name)
+      const list = { name: toListName(cleaned), isTemplate, items: [] }
+      if (countCodePoints(list.name) < countCodePoints(cleaned))
+        reportWarning(cleaned, failField('field.tooLong', { max: MAX_LIST_NAME_LENGTH }).error)
+      parsed.lists.push(list)
       return list
     },
 
     /** Puts an item on a list, or says why not. */
-    add(list: FileList, item: FileItem, text: string, line?: number): void {
+    addItem(list: ListData, item: ItemData, text: string, line?: number): void {
       count += 1
-      const checked = entryForm.check({
-        [type.name]: inOneLine(item.type),
-        [thousandths.name]: String(item.thousandths / ONE),
+      const checked = itemFieldsForm.check({
+        [type.name]: toSingleLine(item.type),
+        [thousandths.name]: String(item.thousandths / QUANTITY_SCALE),
         [unit.name]: item.unit,
-        [shop.name]: inOneLine(item.shop),
-        [note.name]: fittingNote(item.note, line)
+        [shop.name]: toSingleLine(item.shop),
+        [note.name]: truncateNote(item.note, line)
       })
       if (checked.ok) {
         const { value } = checked
         list.items.push({ ...value, done: item.done })
         return
       }
-      const [wrong = fail('field.invalid').error] = Object.values(checked.errors)
-      unread(text, checked.errors[type.name]?.key === 'field.required' ? { key: 'file.noName' } : wrong, line)
+      const [error = failField('field.invalid').error] = Object.values(checked.errors)
+      reportSkipped(text, checked.errors[type.name]?.key === 'field.required' ? { key: 'file.noName' } : error, line)
     },
 
     isFull,
 
     /** The lists, or the reason why the file is refused. */
-    result(): ReadFile | NotRead {
-      if (isFull()) return tooMany
-      return found.lists.length > 0 || found.unread.length > 0 ? found : { why: { key: 'file.nothing' } }
+    result(): ParsedFile | ParseFailure {
+      if (isFull()) return TOO_MANY_ITEMS
+      return parsed.lists.length > 0 || parsed.unread.length > 0 ? parsed : { why: { key: 'file.nothing' } }
     }
   }
 }
 
-export type Gathering = ReturnType<typeof gathering>
+export type ImportCollector = ReturnType<typeof createImportCollector>

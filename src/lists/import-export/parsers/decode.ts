@@ -1,26 +1,26 @@
 import type { MessageKey } from '../../../i18n/index.ts'
-import { MAX_FILE, MAX_MB, type NotRead } from '../types.ts'
+import { MAX_IMPORT_MB, MAX_IMPORT_SIZE, type ParseFailure } from '../types.ts'
 
 /** Makes text of a file's bytes, whatever program of whatever country saved them. */
 
-const refused = (key: MessageKey): NotRead => ({ why: { key } })
+const failure = (key: MessageKey): ParseFailure => ({ why: { key } })
 
-export async function decodeFile(bytes: Uint8Array): Promise<{ text: string } | NotRead> {
-  if (bytes.length > MAX_FILE) return { why: { key: 'file.tooLarge', params: { max: MAX_MB } } }
-  if (bytes.length === 0) return refused('file.empty')
-  const kind = kindOf(bytes)
+export async function decodeFile(bytes: Uint8Array): Promise<{ text: string } | ParseFailure> {
+  if (bytes.length > MAX_IMPORT_SIZE) return { why: { key: 'file.tooLarge', params: { max: MAX_IMPORT_MB } } }
+  if (bytes.length === 0) return failure('file.empty')
+  const kind = detectBinaryType(bytes)
   if (kind === 'workbook') {
     // Loaded where one is sent: its library takes a while.
-    const { textOfWorkbook } = await import('./workbook.ts')
-    return textOfWorkbook(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length))
+    const { convertWorkbookToText } = await import('./workbook.ts')
+    return convertWorkbookToText(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length))
   }
-  if (kind) return refused(kind)
-  const text = textOf(bytes)
-  return text === undefined ? refused('file.unknown') : { text }
+  if (kind) return failure(kind)
+  const text = decodeText(bytes)
+  return text === undefined ? failure('file.unknown') : { text }
 }
 
 /** How files begin that are no text, and what is said of each. */
-const beginnings: readonly [start: string, said: MessageKey][] = [
+const FILE_SIGNATURES: readonly [start: string, messageKey: MessageKey][] = [
   ['%PDF', 'file.pdf'],
   ['\x89PNG', 'file.picture'],
   ['\xff\xd8\xff', 'file.picture'],
@@ -31,32 +31,34 @@ const beginnings: readonly [start: string, said: MessageKey][] = [
   ['PK\x03\x04', 'file.zip'],
   ['{\\rtf', 'file.document']
 ]
-const boxes = /^....ftyp(?:hei|mif|avif)|^RIFF....WEBP/s
+const IMAGE_CONTAINER = /^....ftyp(?:hei|mif|avif)|^RIFF....WEBP/s
 
-function kindOf(bytes: Uint8Array): MessageKey | 'workbook' | undefined {
-  const start = latin1(bytes.subarray(0, 2048))
-  const [, said] = beginnings.find(([beginning]) => start.startsWith(beginning)) ?? []
-  if (boxes.test(start)) return 'file.picture'
+function detectBinaryType(bytes: Uint8Array): MessageKey | 'workbook' | undefined {
+  const start = decodeLatin1(bytes.subarray(0, 2048))
+  const [, messageKey] = FILE_SIGNATURES.find(([signature]) => start.startsWith(signature)) ?? []
+  if (IMAGE_CONTAINER.test(start)) return 'file.picture'
   // `BM` may be a word.
-  if (said === 'file.picture' && start.startsWith('BM') && !start.includes('\0')) return undefined
-  return said === 'file.zip' ? kindOfZip(bytes) : said
+  if (messageKey === 'file.picture' && start.startsWith('BM') && !start.includes('\0')) return undefined
+  return messageKey === 'file.zip' ? detectZipType(bytes) : messageKey
 }
 
 /** What is in a zip, by the names of its files. */
-function kindOfZip(bytes: Uint8Array): MessageKey | 'workbook' {
+function detectZipType(bytes: Uint8Array): MessageKey | 'workbook' {
   const has = (name: string) => Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).includes(name)
   if (has('xl/workbook.xml')) return 'workbook'
   if (has('xl/workbook.bin') || has('opendocument.spreadsheet') || has('Index/Tables')) return 'file.sheet'
   return has('word/document.xml') || has('opendocument.text') ? 'file.document' : 'file.zip'
 }
 
-const latin1 = (bytes: Uint8Array): string =>
+const decodeLatin1 = (bytes: Uint8Array): string =>
   Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString('latin1')
 
 /** Undefined for what is no text. */
-function textOf(bytes: Uint8Array): string | undefined {
-  const wide = wideOf(bytes)
-  const text = wide ? new TextDecoder(wide).decode(bytes) : (utf8In(bytes) ?? olderIn(bytes))
+function decodeText(bytes: Uint8Array): string | undefined {
+  const utf16Encoding = detectUtf16(bytes)
+  const text = utf16Encoding
+    ? new TextDecoder(utf16Encoding).decode(bytes)
+    : (tryDecodeUtf8(bytes) ?? decodeLegacyEncoding(bytes))
   const start = text.slice(0, 100_000)
   const controls = start.match(/[^\P{Cc}\s]/gu) ?? []
   // A few control characters do not make it binary; they are reported with their lines later.
@@ -64,14 +66,14 @@ function textOf(bytes: Uint8Array): string | undefined {
 }
 
 /** A few bytes that do not belong there are no reason to take it for something else. */
-function utf8In(bytes: Uint8Array): string | undefined {
+function tryDecodeUtf8(bytes: Uint8Array): string | undefined {
   const text = new TextDecoder().decode(bytes)
-  const wrong = text.match(/\ufffd/g)?.length ?? 0
-  return wrong === 0 || wrong < (text.match(/[^\0-\x7f\ufffd]/g)?.length ?? 0) / 2 ? text : undefined
+  const invalidCount = text.match(/\ufffd/g)?.length ?? 0
+  return invalidCount === 0 || invalidCount < (text.match(/[^\0-\x7f\ufffd]/g)?.length ?? 0) / 2 ? text : undefined
 }
 
 /** UTF-16, by its mark; without one every other byte is a zero, as the letters are Latin. */
-function wideOf(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | undefined {
+function detectUtf16(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | undefined {
   const [first, second] = bytes
   if (first === 0xff && second === 0xfe) return 'utf-16le'
   if (first === 0xfe && second === 0xff) return 'utf-16be'
@@ -84,21 +86,25 @@ function wideOf(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | undefined {
 }
 
 /** Windows-1252 from 0x80 to 0x9f. Some releases of Node's decoder leave these bytes as control characters. */
-const windows = '€\u0081‚ƒ„…†‡ˆ‰Š‹Œ\u008dŽ\u008f\u0090‘’“”•–—˜™š›œ\u009džŸ'
+const WINDOWS_1252 = '€\u0081‚ƒ„…†‡ˆ‰Š‹Œ\u008dŽ\u008f\u0090‘’“”•–—˜™š›œ\u009džŸ'
 /** Excel's “CSV (MS-DOS)” in Western Europe. */
-const dos =
+const DOS_CODE_PAGE =
   'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø£Ø×ƒáíóúñÑªº¿®¬½¼¡«»░▒▓│┤ÁÂÀ©╣║╗╝¢¥┐└┴┬├─┼ãÃ╚╔╩╦╠═╬¤' +
   'ðÐÊËÈıÍÎÏ┘┌█▄¦Ì▀ÓßÔÒõÕµþÞÚÛÙýÝ¯´\u00ad±‗¾¶§÷¸°¨·¹³²■\u00a0'
 
-const withSigns = (text: string, signs: string): string =>
-  text.replace(/[\x80-\xff]/g, sign => signs.charAt(sign.charCodeAt(0) - 0x80) || sign)
+const mapHighBytes = (text: string, codePage: string): string =>
+  text.replace(/[\x80-\xff]/g, char => codePage.charAt(char.charCodeAt(0) - 0x80) || char)
 
-const ours = /[áàâãçéêíóôõúüñÁÀÂÃÇÉÊÍÓÔÕÚÜÑ€ºª]/g
-const countOurs = (text: string): number => text.match(ours)?.length ?? 0
+const EXPECTED_LETTERS = /[áàâãçéêíóôõúüñÁÀÂÃÇÉÊÍÓÔÕÚÜÑ€ºª]/g
+const countExpectedLetters = (text: string): number => text.match(EXPECTED_LETTERS)?.length ?? 0
 
 /** Text from before Unicode: of Windows, MS-DOS or a Mac, whichever gives most letters of our languages. */
-function olderIn(bytes: Uint8Array): string {
-  const plain = latin1(bytes)
-  const all = [withSigns(plain, windows), withSigns(plain, dos), new TextDecoder('macintosh').decode(bytes)]
-  return all.reduce((best, text) => (countOurs(text) > countOurs(best) ? text : best))
+function decodeLegacyEncoding(bytes: Uint8Array): string {
+  const latin1 = decodeLatin1(bytes)
+  const candidates = [
+    mapHighBytes(latin1, WINDOWS_1252),
+    mapHighBytes(latin1, DOS_CODE_PAGE),
+    new TextDecoder('macintosh').decode(bytes)
+  ]
+  return candidates.reduce((best, text) => (countExpectedLetters(text) > countExpectedLetters(best) ? text : best))
 }

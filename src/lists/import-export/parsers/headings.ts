@@ -1,40 +1,40 @@
-import { noteLine } from '../../quick-entry/entries.ts'
-import { MAX_FAR } from './collector.ts'
+import { NOTE_LINE } from '../../quick-entry/entries.ts'
+import { MAX_SCANNED_LENGTH } from './collector.ts'
 import { isTemplateLine } from './template-line.ts'
 
 /** What stands above lines of a text: a list’s name, a shop, or where in a shop to look. */
 
-export interface Heading {
-  of: 'list' | 'shop' | 'label'
+export interface ImportHeading {
+  kind: 'list' | 'shop' | 'label'
   text: string
 }
 
-const hashed = /^(#{1,6})(?:[ \t]+(\S.*))?$/
+const MARKDOWN_HEADING = /^(#{1,6})(?:[ \t]+(\S.*))?$/
 /** Mealie writes its labels so where it copies plain text. */
-const bracketed = /^\[([^[\]]{2,})\]$/
+const BRACKETED_LABEL = /^\[([^[\]]{2,})\]$/
 /** Tandoor's items begin with a space, and a bullet if it is told to. */
-const bulleted = /^\s*(?:[-*+•·–—]|\d{1,3}[.)]|[☐☑✓✔])\s|^ \d/
-const boxed = /^\s*[-*+] \[[ xX]\] /
+const BULLETED_LINE = /^\s*(?:[-*+•·–—]|\d{1,3}[.)]|[☐☑✓✔])\s|^ \d/
+const CHECKBOX_LINE = /^\s*[-*+] \[[ xX]\] /
 
 /** How other programs say "no label", in the three languages. */
-const noLabel = /^(?:no|sem|sin|nenhuma) .*(?:label|categor|etiqueta|marcador|r[óo]tulo)/i
+const NO_LABEL = /^(?:no|sem|sin|nenhuma) .*(?:label|categor|etiqueta|marcador|r[óo]tulo)/i
 /** A label of another program says where in a shop to look: it is no shop, and stands in the note, where one reads it there. */
-export const labelAsNote = (label: string): string => (noLabel.test(label) ? '' : label)
+export const labelToNote = (label: string): string => (NO_LABEL.test(label) ? '' : label)
 
 const isEmpty = (line: string | undefined): boolean => line === undefined || line.trim() === ''
 
 /** Strips Markdown from a heading: bold around all of it, and backslash escapes. */
-const plain = (text: string): string =>
+const unescapeHeading = (text: string): string =>
   (/^\*\*([^*]+)\*\*$/.exec(text)?.[1] ?? text).trim().replace(/\\([!-/:-@[-`{-~])/g, '$1')
 
 /** Escapes a name for a Markdown heading; `plain` reverses it. */
-export const asHeading = (text: string): string => text.replace(/\\(?=[!-/:-@[-`{-~])|[*]|#$/g, '\\$&')
+export const escapeHeading = (text: string): string => text.replace(/\\(?=[!-/:-@[-`{-~])|[*]|#$/g, '\\$&')
 
 /** What an assistant, or a word processor, writes above some lines. */
-const bold = /^\*\*([^*]+?):?\*\*:?$/
+const BOLD_HEADING = /^\*\*([^*]+?):?\*\*:?$/
 
 /** For each line the next one that says something. */
-function nextOf(lines: readonly string[]): string[] {
+function findNextNonEmptyLines(lines: readonly string[]): string[] {
   const next: string[] = []
   let last = ''
   for (let index = lines.length - 1; index >= 0; index -= 1) {
@@ -49,35 +49,39 @@ function nextOf(lines: readonly string[]): string[] {
  * one of Mealie's labels if the text has checkboxes, and otherwise a shop, which is left to `readEntries`.
  * @param isShop whether a heading names a known shop
  */
-export function headingsIn(lines: readonly string[], isShop: (name: string) => boolean) {
-  const next = nextOf(lines)
-  const firsts = lines.flatMap((line, index) => (/^#(?:\s|$)/.test(line) ? index : []))
-  const hasBoxes = lines.some(line => boxed.test(line))
-  const areLists =
-    firsts.some(index => isEmpty(lines[index + 1]) || hashed.test(lines[index + 1] ?? '')) ||
-    (firsts.length === 1 && hasBoxes)
+export function createHeadingDetector(lines: readonly string[], isShop: (name: string) => boolean) {
+  const next = findNextNonEmptyLines(lines)
+  const topLevelIndexes = lines.flatMap((line, index) => (/^#(?:\s|$)/.test(line) ? index : []))
+  const hasCheckboxes = lines.some(line => CHECKBOX_LINE.test(line))
+  const headingsNameLists =
+    topLevelIndexes.some(index => isEmpty(lines[index + 1]) || MARKDOWN_HEADING.test(lines[index + 1] ?? '')) ||
+    (topLevelIndexes.length === 1 && hasCheckboxes)
   const isMarked = (line: string) =>
-    isEmpty(line) || isTemplateLine(line) || [bulleted, noteLine, hashed, bold].some(mark => mark.test(line))
-  const isAbove = (index: number) => isEmpty(lines[index - 1]) && bulleted.test(next[index] ?? '')
+    isEmpty(line) ||
+    isTemplateLine(line) ||
+    [BULLETED_LINE, NOTE_LINE, MARKDOWN_HEADING, BOLD_HEADING].some(mark => mark.test(line))
+  const isAboveBullets = (index: number) => isEmpty(lines[index - 1]) && BULLETED_LINE.test(next[index] ?? '')
   // Tandoor puts nothing before its categories but an empty line.
-  const areBare =
-    lines.some(line => bulleted.test(line)) && lines.every((line, index) => isMarked(line) || isAbove(index))
-  const bare = areBare ? lines.flatMap((line, index) => (isMarked(line) ? [] : index)) : []
+  const hasBareHeadings =
+    lines.some(line => BULLETED_LINE.test(line)) &&
+    lines.every((line, index) => isMarked(line) || isAboveBullets(index))
+  const bareIndexes = hasBareHeadings ? lines.flatMap((line, index) => (isMarked(line) ? [] : index)) : []
   const first = lines.findIndex(line => !isEmpty(line))
   // The first line names the list if it is the only unmarked line, or if a bold heading follows it.
-  const title = (bare.length === 1 && bare[0] === first) || bold.test(next[first] ?? '') ? first : undefined
+  const titleIndex =
+    (bareIndexes.length === 1 && bareIndexes[0] === first) || BOLD_HEADING.test(next[first] ?? '') ? first : undefined
 
-  const above = (text: string): Heading => ({ of: isShop(text) ? 'shop' : 'label', text })
-  return (index: number): Heading | undefined => {
-    const line = lines[index]?.slice(0, MAX_FAR).trimEnd() ?? ''
-    const [, marks, text = ''] = hashed.exec(line) ?? []
+  const toShopOrLabel = (text: string): ImportHeading => ({ kind: isShop(text) ? 'shop' : 'label', text })
+  return (index: number): ImportHeading | undefined => {
+    const line = lines[index]?.slice(0, MAX_SCANNED_LENGTH).trimEnd() ?? ''
+    const [, marks, text = ''] = MARKDOWN_HEADING.exec(line) ?? []
     if (marks !== undefined) {
-      if (areLists) return { of: marks.length === 1 ? 'list' : 'shop', text: plain(text) }
-      return hasBoxes ? above(plain(text)) : undefined
+      if (headingsNameLists) return { kind: marks.length === 1 ? 'list' : 'shop', text: unescapeHeading(text) }
+      return hasCheckboxes ? toShopOrLabel(unescapeHeading(text)) : undefined
     }
-    const [, label = bold.exec(line)?.[1]] = bracketed.exec(line) ?? []
-    if (label !== undefined && /\p{L}/u.test(label) && next[index]) return above(label)
-    if (index === title && !isMarked(line)) return { of: 'list', text: line.replace(/\s*[:：]$/, '') }
-    return areBare && !isMarked(line) && !/[:：]$/.test(line) ? above(line) : undefined
+    const [, label = BOLD_HEADING.exec(line)?.[1]] = BRACKETED_LABEL.exec(line) ?? []
+    if (label !== undefined && /\p{L}/u.test(label) && next[index]) return toShopOrLabel(label)
+    if (index === titleIndex && !isMarked(line)) return { kind: 'list', text: line.replace(/\s*[:：]$/, '') }
+    return hasBareHeadings && !isMarked(line) && !/[:：]$/.test(line) ? toShopOrLabel(line) : undefined
   }
 }

@@ -1,59 +1,64 @@
-import { ONE, quantityIn, readUnit } from '../../items/quantity.ts'
-import { MAX_LINE } from '../../quick-entry/entries.ts'
-import { readLine } from '../../quick-entry/line.ts'
-import type { FileItem, FileList } from '../types.ts'
-import { type Gathering, MAX_FAR } from './collector.ts'
+import { parseUnitField, QUANTITY_SCALE, resolveThousandths } from '../../items/quantity.ts'
+import { MAX_LINE_LENGTH } from '../../quick-entry/entries.ts'
+import { parseItemLine } from '../../quick-entry/line.ts'
+import type { ItemData, ListData } from '../types.ts'
+import { type ImportCollector, MAX_SCANNED_LENGTH } from './collector.ts'
 
 /** Items in JSON, under the names that we have for their fields. */
 
-export type Json = Record<string, unknown>
+export type JsonObject = Record<string, unknown>
 
-export const isObject = (value: unknown): value is Json =>
+export const isJsonObject = (value: unknown): value is JsonObject =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
-export const objectsIn = (value: unknown): Json[] => (Array.isArray(value) ? value.filter(isObject) : [])
-export const text = (...values: unknown[]): string => {
+export const filterJsonObjects = (value: unknown): JsonObject[] =>
+  Array.isArray(value) ? value.filter(isJsonObject) : []
+export const pickText = (...values: unknown[]): string => {
   const found = values.find(value => typeof value === 'string' || typeof value === 'number')
-  return found === undefined ? '' : String(found).slice(0, MAX_FAR)
+  return found === undefined ? '' : String(found).slice(0, MAX_SCANNED_LENGTH)
 }
 
-export const notesOf = (...notes: string[]): string => notes.filter(Boolean).join('\n')
+export const joinNotes = (...notes: string[]): string => notes.filter(Boolean).join('\n')
 
-export function addAll(gathered: Gathering, list: FileList, items: readonly unknown[]): void {
+export function collectJsonItems(collector: ImportCollector, list: ListData, items: readonly unknown[]): void {
   for (const item of items) {
-    if (gathered.isFull()) return
-    const read = typeof item === 'string' ? itemOfLine(item) : isObject(item) ? itemOf(item) : undefined
-    const shown = isObject(item) ? Object.values(item).filter(isShown).join(' ') : String(item ?? '')
-    if (read) gathered.add(list, read, shown)
-    else gathered.unread(shown, { key: 'file.noName' })
+    if (collector.isFull()) return
+    const parsed =
+      typeof item === 'string' ? parseStringItem(item) : isJsonObject(item) ? parseItemObject(item) : undefined
+    const excerpt = isJsonObject(item) ? Object.values(item).filter(isDisplayable).join(' ') : String(item ?? '')
+    if (parsed) collector.addItem(list, parsed, excerpt)
+    else collector.reportSkipped(excerpt, { key: 'file.noName' })
   }
 }
 
-const isShown = (value: unknown): boolean => typeof value === 'number' || (typeof value === 'string' && value !== '')
+const isDisplayable = (value: unknown): boolean =>
+  typeof value === 'number' || (typeof value === 'string' && value !== '')
 
-function itemOfLine(line: string): FileItem | undefined {
-  const { value } = line.length > MAX_LINE ? {} : readLine(line)
+function parseStringItem(line: string): ItemData | undefined {
+  const { value } = line.length > MAX_LINE_LENGTH ? {} : parseItemLine(line)
   return value && { ...value, type: value.name, note: '' }
 }
 
 /** An item under the names of the API, of the guide's JSON, or of the database's tables. Without a quantity its name may have one. */
-function itemOf(item: Json): FileItem {
-  const type = text(item.name, item.type, item.tipo)
-  const isCounted = [item.quantity, item.quantidade, item.thousandths].some(it => it !== undefined)
-  const read = isCounted || item.unit !== undefined ? undefined : itemOfLine(type)
-  const unit = readUnit(item.unit).value
+function parseItemObject(item: JsonObject): ItemData {
+  const type = pickText(item.name, item.type, item.tipo)
+  const hasQuantity = [item.quantity, item.quantidade, item.thousandths].some(value => value !== undefined)
+  const parsed = hasQuantity || item.unit !== undefined ? undefined : parseStringItem(type)
+  const unit = parseUnitField(item.unit).value
   return {
     type,
-    thousandths: thousandthsIn(item),
+    thousandths: parseThousandths(item),
     unit: unit ?? '',
-    shop: text(item.shop, item.local) || (read?.shop ?? ''),
-    note: notesOf(text(item.note), unit === undefined ? text(item.unit) : ''),
-    done: item.done === true || (item.doneAt ?? null) !== null || read?.done === true,
-    ...(read && { type: read.type, thousandths: read.thousandths, unit: read.unit })
+    shop: pickText(item.shop, item.local) || (parsed?.shop ?? ''),
+    note: joinNotes(pickText(item.note), unit === undefined ? pickText(item.unit) : ''),
+    done: item.done === true || (item.doneAt ?? null) !== null || parsed?.done === true,
+    ...(parsed && { type: parsed.type, thousandths: parsed.thousandths, unit: parsed.unit })
   }
 }
 
-function thousandthsIn(item: Json): number {
+function parseThousandths(item: JsonObject): number {
   const quantity = Number(item.quantity ?? item.quantidade ?? 1)
   const { thousandths } = item
-  return typeof thousandths === 'number' ? quantityIn({ quantity, thousandths }) : Math.round(quantity * ONE)
+  return typeof thousandths === 'number'
+    ? resolveThousandths({ quantity, thousandths })
+    : Math.round(quantity * QUANTITY_SCALE)
 }

@@ -1,78 +1,78 @@
-import { isAmbiguous, isQuantity, ONE } from '../../items/quantity.ts'
-import type { Decimal, ReadOptions } from '../types.ts'
+import { isAmbiguousNumber, isValidQuantity, QUANTITY_SCALE } from '../../items/quantity.ts'
+import type { DecimalSeparator, ImportOptions } from '../types.ts'
 
 /** Numbers as spreadsheets of different countries write them. */
 
 /** What stands at the beginning of a cell: `1.234,5`, `1 500`, `0.25`. */
-const number = /^\d+(?:[\s'’]\d{3})*(?:[.,]\d+)*/
+const LEADING_NUMBER = /^\d+(?:[\s'’]\d{3})*(?:[.,]\d+)*/
 
-export const numberIn = (cell: string): string => number.exec(cell)?.[0] ?? ''
+export const extractLeadingNumber = (cell: string): string => LEADING_NUMBER.exec(cell)?.[0] ?? ''
 
 /** Which sign is the decimal one, if the number alone says it. */
-function decimalOf(text: string): Decimal | undefined {
-  const signs = text.match(/[.,]/g) ?? []
-  const last = signs.at(-1)
-  if (last === undefined || isAmbiguous(text)) return undefined
-  const areGroups = signs.length > 1 && signs[0] === last
-  return (last === ',') === areGroups ? 'point' : 'comma'
+function detectDecimalSeparator(text: string): DecimalSeparator | undefined {
+  const separators = text.match(/[.,]/g) ?? []
+  const last = separators.at(-1)
+  if (last === undefined || isAmbiguousNumber(text)) return undefined
+  const isGrouping = separators.length > 1 && separators[0] === last
+  return (last === ',') === isGrouping ? 'point' : 'comma'
 }
 
 /** How a file writes its numbers. */
-export interface Notation {
-  decimal: Decimal
+export interface NumberNotation {
+  decimal: DecimalSeparator
   /** Who says so: another number of the file, whoever brings it, or nobody. */
-  by: 'file' | 'person' | 'guess'
+  source: 'file' | 'person' | 'guess'
 }
 
-const heavy = new Set(['kg', 'l'])
-const light = new Set(['g', 'ml'])
+const LARGE_UNITS = new Set(['kg', 'l'])
+const SMALL_UNITS = new Set(['g', 'ml'])
 
 /**
  * What a file's numbers have in common. Nobody buys 1500 kg, nor one and a half grams; and a spreadsheet that divides cells by
  * semicolons does so because the comma is in its numbers.
  * @param sign between two cells
  */
-export function notationOf(
+export function detectNumberNotation(
   amounts: readonly { number: string; unit: string | undefined }[],
-  sign: string,
-  { decimal: chosen }: ReadOptions
-): Notation {
-  const clear = new Set(amounts.flatMap(({ number }) => decimalOf(number) ?? []))
-  const [only] = clear
-  if (only && clear.size === 1) return { decimal: only, by: 'file' }
-  if (chosen) return { decimal: chosen, by: 'person' }
-  let points = 0
+  delimiter: string,
+  { decimal: chosen }: ImportOptions
+): NumberNotation {
+  const detected = new Set(amounts.flatMap(({ number }) => detectDecimalSeparator(number) ?? []))
+  const [only] = detected
+  if (only && detected.size === 1) return { decimal: only, source: 'file' }
+  if (chosen) return { decimal: chosen, source: 'person' }
+  let pointVotes = 0
   for (const { number, unit = '' } of amounts) {
-    if (!isAmbiguous(number) || !(heavy.has(unit) || light.has(unit))) continue
-    points += number.includes('.') === heavy.has(unit) ? 1 : -1
+    if (!isAmbiguousNumber(number) || !(LARGE_UNITS.has(unit) || SMALL_UNITS.has(unit))) continue
+    pointVotes += number.includes('.') === LARGE_UNITS.has(unit) ? 1 : -1
   }
-  const isPoint = points === 0 ? sign === ',' : points > 0
-  return { decimal: isPoint ? 'point' : 'comma', by: 'guess' }
+  const isPoint = pointVotes === 0 ? delimiter === ',' : pointVotes > 0
+  return { decimal: isPoint ? 'point' : 'comma', source: 'guess' }
 }
 
 /** Whether the number has the decimal sign that usually goes with this delimiter. */
-const isUsual = (text: string, sign: string): boolean =>
-  (sign === ';' && text.includes(',')) || (sign === ',' && text.includes('.'))
+const hasUsualSeparator = (text: string, delimiter: string): boolean =>
+  (delimiter === ';' && text.includes(',')) || (delimiter === ',' && text.includes('.'))
 
-interface ReadNumber {
+interface ParsedNumber {
   thousandths: number
   isRounded: boolean
   /** The other notation makes another number of it. */
-  isOpen: boolean
+  isAmbiguous: boolean
 }
 
 /** Undefined if the number is no valid quantity. */
-export function readNumber(text: string, notation: Notation, sign: string): ReadNumber | undefined {
-  const isOpen = isAmbiguous(text)
-  const decimal = decimalOf(text) ?? notation.decimal
-  const plain = text.replace(decimal === 'comma' ? /[.\s'’]/g : /[,\s'’]/g, '').replace(',', '.')
-  const exact = Number(plain) * ONE
+export function parseCellNumber(text: string, notation: NumberNotation, delimiter: string): ParsedNumber | undefined {
+  const isAmbiguousText = isAmbiguousNumber(text)
+  const decimal = detectDecimalSeparator(text) ?? notation.decimal
+  const normalised = text.replace(decimal === 'comma' ? /[.\s'’]/g : /[,\s'’]/g, '').replace(',', '.')
+  const exact = Number(normalised) * QUANTITY_SCALE
   const thousandths = Math.round(exact)
-  if (!isQuantity(thousandths)) return undefined
-  const asUsual = isUsual(text, sign) && (decimal === 'comma') === text.includes(',')
+  if (!isValidQuantity(thousandths)) return undefined
+  const isUsual = hasUsualSeparator(text, delimiter) && (decimal === 'comma') === text.includes(',')
   return {
     thousandths,
     isRounded: Math.abs(exact - thousandths) > 1e-6,
-    isOpen: isOpen && !asUsual
+    isAmbiguous: isAmbiguousText && !isUsual
   }
 }

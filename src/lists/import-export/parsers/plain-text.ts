@@ -1,12 +1,12 @@
-import { fold, isVisible, MAX_TEXT } from '../../../shared/text.ts'
+import { foldText, hasVisibleCharacters, MAX_TEXT_LENGTH } from '../../../shared/text.ts'
 import { MAX_ITEMS } from '../../items/schema.ts'
-import { columnNamed } from '../../quick-entry/cells.ts'
-import { MAX_LINE, noteLine, readEntries } from '../../quick-entry/entries.ts'
-import type { Entry } from '../../quick-entry/line.ts'
-import { headingOf } from '../../quick-entry/shops.ts'
-import type { FileList, NotRead, ReadFile, ReadOptions } from '../types.ts'
-import { type Gathering, gathering, tooMany } from './collector.ts'
-import { type Heading, headingsIn, labelAsNote } from './headings.ts'
+import { findColumnByHeader } from '../../quick-entry/cells.ts'
+import { MAX_LINE_LENGTH, NOTE_LINE, parseQuickEntryText } from '../../quick-entry/entries.ts'
+import type { ParsedLine } from '../../quick-entry/line.ts'
+import { parseHeading } from '../../quick-entry/shops.ts'
+import type { ImportOptions, ListData, ParsedFile, ParseFailure } from '../types.ts'
+import { createImportCollector, type ImportCollector, TOO_MANY_ITEMS } from './collector.ts'
+import { createHeadingDetector, type ImportHeading, labelToNote } from './headings.ts'
 import { isTemplateLine } from './template-line.ts'
 
 /** Lists as people and programs write them, a line an item: plain, and as Markdown. */
@@ -16,15 +16,18 @@ function isFarTooLong(line: string): boolean {
   const [item = '', ...shops] = line.split(' @')
   // A name in quotes may hold anything, and has its own quotes twice.
   const isQuoted = line.includes('"')
-  const most = (isQuoted ? 2 * MAX_TEXT : MAX_TEXT) + MAX_AROUND
-  return line.length > MAX_TEXT && (line.length > MAX_LINE || item.length > most || (shops.length > 9 && !isQuoted))
+  const maxLength = (isQuoted ? 2 * MAX_TEXT_LENGTH : MAX_TEXT_LENGTH) + MAX_DECORATION_LENGTH
+  return (
+    line.length > MAX_TEXT_LENGTH &&
+    (line.length > MAX_LINE_LENGTH || item.length > maxLength || (shops.length > 9 && !isQuoted))
+  )
 }
 /** An amount, a box and a bullet. */
-const MAX_AROUND = 60
+const MAX_DECORATION_LENGTH = 60
 
-const MOST_ROUNDS = 10
+const MAX_PARSE_ROUNDS = 10
 /** With more leftover texts than this, such as the senders in a chat, their line numbers are not looked up. */
-const MOST_SOUGHT = 50
+const MAX_LINE_LOOKUPS = 50
 
 /** Lines below one heading, the first of them at `from`. */
 interface Block {
@@ -36,53 +39,56 @@ interface Block {
  * Items of some lines. What cannot be read is named and left out, and the others are read again, as one line may say how others are
  * meant.
  */
-function entriesIn({ from, lines }: Block, { unread }: Gathering): { entries: Entry[]; title: string } {
-  const left = lines.map((line, index) => {
+function parseBlock(
+  { from, lines }: Block,
+  { reportSkipped }: ImportCollector
+): { entries: ParsedLine[]; title: string } {
+  const remaining = lines.map((line, index) => {
     if (!isFarTooLong(line)) return line
-    unread(line, { key: 'field.tooLong', params: { max: MAX_TEXT } }, from + index + 1)
+    reportSkipped(line, { key: 'field.tooLong', params: { max: MAX_TEXT_LENGTH } }, from + index + 1)
     return ''
   })
   // Dropping a line may leave its heading empty, which is an error in the next round.
-  for (let round = 0; round < MOST_ROUNDS && left.some(isVisible); round += 1) {
-    const read = readEntries(left.join('\n'), { maxLines: MAX_ITEMS })
-    if (read.ok) {
-      const [first = '', ...others] = read.left
-      const title = left.find(isVisible)?.trim().startsWith(first) ? first : ''
-      for (const text of title === '' ? read.left : others) {
-        const index = read.left.length > MOST_SOUGHT ? -1 : lines.findIndex(line => line.includes(text))
-        unread(text, { key: 'file.aside' }, index < 0 ? undefined : from + index + 1)
+  for (let round = 0; round < MAX_PARSE_ROUNDS && remaining.some(hasVisibleCharacters); round += 1) {
+    const result = parseQuickEntryText(remaining.join('\n'), { maxLines: MAX_ITEMS })
+    if (result.ok) {
+      const [first = '', ...others] = result.ignored
+      const title = remaining.find(hasVisibleCharacters)?.trim().startsWith(first) ? first : ''
+      for (const text of title === '' ? result.ignored : others) {
+        const index = result.ignored.length > MAX_LINE_LOOKUPS ? -1 : lines.findIndex(line => line.includes(text))
+        reportSkipped(text, { key: 'file.aside' }, index < 0 ? undefined : from + index + 1)
       }
-      return { entries: read.entries, title }
+      return { entries: result.entries, title }
     }
-    let isLess = false
-    for (const { line, error } of read.errors) {
-      const text = left[line - 1] ?? ''
+    let hasDroppedLine = false
+    for (const { line, error } of result.errors) {
+      const text = remaining[line - 1] ?? ''
       const why = error.key === 'quick.onlyShop' ? ({ key: 'file.onlyHeading' } as const) : error
-      if (isVisible(text)) unread(text, why, from + line)
-      isLess ||= isVisible(text)
-      left[line - 1] = ''
+      if (hasVisibleCharacters(text)) reportSkipped(text, why, from + line)
+      hasDroppedLine ||= hasVisibleCharacters(text)
+      remaining[line - 1] = ''
     }
-    if (!isLess) break
+    if (!hasDroppedLine) break
   }
-  for (const [index, line] of left.entries()) {
-    if (isVisible(line)) unread(line, { key: 'file.aside' }, from + index + 1)
+  for (const [index, line] of remaining.entries()) {
+    if (hasVisibleCharacters(line)) reportSkipped(line, { key: 'file.aside' }, from + index + 1)
   }
   return { entries: [], title: '' }
 }
 
 /** Notes, by the number of the line that they stand below; they are taken out. */
-function takeNotes(lines: string[], from: number): Map<number, string> {
+function extractNotes(lines: string[], from: number): Map<number, string> {
   const notes = new Map<number, string[]>()
-  let last = -1
+  let lastItemIndex = -1
   for (const [index, line] of lines.entries()) {
-    const note = noteLine.exec(line)?.[1]
-    if (note === undefined || last < 0) {
-      if (isVisible(line)) last = index
+    const note = NOTE_LINE.exec(line)?.[1]
+    if (note === undefined || lastItemIndex < 0) {
+      if (hasVisibleCharacters(line)) lastItemIndex = index
       continue
     }
-    const below = notes.get(from + last + 1) ?? []
-    notes.set(from + last + 1, below)
-    below.push(note)
+    const noteLines = notes.get(from + lastItemIndex + 1) ?? []
+    notes.set(from + lastItemIndex + 1, noteLines)
+    noteLines.push(note)
     lines[index] = ''
   }
   return new Map([...notes].map(([line, texts]) => [line, texts.join('\n')]))
@@ -90,58 +96,67 @@ function takeNotes(lines: string[], from: number): Map<number, string> {
 
 /** `Artigo`; not `Compras`, which is what a list is called. */
 const isHeader = (line: string): boolean =>
-  line.length <= MAX_TEXT && columnNamed(line) === 'name' && headingOf(line.trim(), true) === undefined
+  line.length <= MAX_TEXT_LENGTH && findColumnByHeader(line) === 'name' && parseHeading(line.trim(), true) === undefined
 
-export function readText(text: string, { shops = [] }: ReadOptions): ReadFile | NotRead {
-  const known = new Set(shops.map(fold))
+export function parsePlainText(text: string, { shops = [] }: ImportOptions): ParsedFile | ParseFailure {
+  const knownShops = new Set(shops.map(foldText))
   const lines = text.split('\n')
-  if (countVisible(lines) > MAX_ITEMS) return tooMany
-  const header = lines.findIndex(isVisible)
+  if (countItemLines(lines) > MAX_ITEMS) return TOO_MANY_ITEMS
+  const header = lines.findIndex(hasVisibleCharacters)
   // Drops the header of a spreadsheet with a single column.
   if (isHeader(lines[header] ?? '') && header < lines.length - 1) lines[header] = ''
-  const gathered = gathering()
-  const headingAt = headingsIn(lines, name => known.has(fold(name)))
-  let list: FileList | undefined
-  let heading: Heading | undefined
+  const collector = createImportCollector()
+  const headingAt = createHeadingDetector(lines, name => knownShops.has(foldText(name)))
+  let list: ListData | undefined
+  let heading: ImportHeading | undefined
   let block: Block = { from: 0, lines: [] }
 
-  const close = () => {
-    const notes = takeNotes(block.lines, block.from)
-    const { entries, title } = entriesIn(block, gathered)
-    const { of, text: above = '' } = heading ?? {}
-    const label = of === 'label' ? labelAsNote(above) : ''
-    if (title && list) gathered.unread(title, { key: 'file.aside' })
+  const flushBlock = () => {
+    const notes = extractNotes(block.lines, block.from)
+    const { entries, title } = parseBlock(block, collector)
+    const { kind, text: headingText = '' } = heading ?? {}
+    const label = kind === 'label' ? labelToNote(headingText) : ''
+    if (title && list) collector.reportSkipped(title, { key: 'file.aside' })
     for (const { name, thousandths, unit, shop, note, done, line } of entries) {
-      list ??= gathered.list(title)
-      const at = block.from + line
-      const all = [note, notes.get(at) ?? '', label].filter(isVisible).join('\n')
-      const item = { type: name, thousandths, unit, shop: shop || (of === 'shop' ? above : ''), note: all, done }
-      gathered.add(list, item, lines[at - 1] ?? '', at)
+      list ??= collector.addList(title)
+      const lineNumber = block.from + line
+      const fullNote = [note, notes.get(lineNumber) ?? '', label].filter(hasVisibleCharacters).join('\n')
+      const item = {
+        type: name,
+        thousandths,
+        unit,
+        shop: shop || (kind === 'shop' ? headingText : ''),
+        note: fullNote,
+        done
+      }
+      collector.addItem(list, item, lines[lineNumber - 1] ?? '', lineNumber)
     }
-    const isUsed = of === 'shop' ? entries.some(({ shop }) => shop === '') : of === 'label' && entries.length > 0
-    if (above && of !== 'list' && !isUsed) gathered.unread(above, { key: 'file.onlyHeading' }, block.from)
+    const isUsed = kind === 'shop' ? entries.some(({ shop }) => shop === '') : kind === 'label' && entries.length > 0
+    if (headingText && kind !== 'list' && !isUsed)
+      collector.reportSkipped(headingText, { key: 'file.onlyHeading' }, block.from)
     for (const { line } of entries) notes.delete(block.from + line)
-    for (const [line, note] of notes) if (isVisible(note)) gathered.unread(note, { key: 'file.aside' }, line + 1)
+    for (const [line, note] of notes)
+      if (hasVisibleCharacters(note)) collector.reportSkipped(note, { key: 'file.aside' }, line + 1)
   }
   for (const [index, line] of lines.entries()) {
-    if (gathered.isFull()) return tooMany
+    if (collector.isFull()) return TOO_MANY_ITEMS
     const next = headingAt(index)
     if (next) {
-      close()
+      flushBlock()
       block = { from: index + 1, lines: [] }
       heading = next
-      if (next.of === 'list') list = gathered.list(next.text)
-    } else if (list?.items.length === 0 && heading?.of === 'list' && isTemplateLine(line)) {
+      if (next.kind === 'list') list = collector.addList(next.text)
+    } else if (list?.items.length === 0 && heading?.kind === 'list' && isTemplateLine(line)) {
       list.isTemplate = true
       block.lines.push('')
     } else block.lines.push(line)
   }
-  close()
-  return gathered.result()
+  flushBlock()
+  return collector.result()
 }
 
 /** Lines that may be items: notes are not counted. */
-function countVisible(lines: readonly string[]): number {
+function countItemLines(lines: readonly string[]): number {
   let count = 0
   for (const line of lines) if (!/^(?:\s*$|\s+>|#)/.test(line)) count += 1
   return count

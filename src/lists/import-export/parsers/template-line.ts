@@ -1,8 +1,9 @@
-import { type Language, languages, translator } from '../../../i18n/index.ts'
+import { getTranslatorForLanguage, type Language, SUPPORTED_LANGUAGES } from '../../../i18n/index.ts'
 
 /** How Markdown says of a list that it is a template: a line of its own below its name. */
 
-export const templateLine = (language: Language): string => `*${translator(language)('file.column.template')}*`
+export const formatTemplateLine = (language: Language): string =>
+  `*${getTranslatorForLanguage(language)('file.column.template')}*`
 
-const all = new Set(languages.map(templateLine))
-export const isTemplateLine = (line: string): boolean => all.has(line.trim())
+const TEMPLATE_LINES = new Set(SUPPORTED_LANGUAGES.map(formatTemplateLine))
+export const isTemplateLine = (line: string): boolean => TEMPLATE_LINES.has(line.trim())

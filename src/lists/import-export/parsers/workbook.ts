@@ -1,58 +1,63 @@
-import { setImmediate as letOthers } from 'node:timers/promises'
+import { setImmediate as yieldToEventLoop } from 'node:timers/promises'
 import { type CellValue, readXlsx, streamXlsxRows } from 'hucre/xlsx'
 import Papa from 'papaparse'
 import { MAX_ITEMS } from '../../items/schema.ts'
-import { MAX_FILE, MAX_LINES, type NotRead } from '../types.ts'
-import { tooMany } from './collector.ts'
-import { asSheet } from './sheets.ts'
+import { MAX_IMPORT_LINES, MAX_IMPORT_SIZE, type ParseFailure } from '../types.ts'
+import { TOO_MANY_ITEMS } from './collector.ts'
+import { formatSheet } from './sheets.ts'
 
 /** Makes text of an .xlsx, as if it had been copied out of the spreadsheet. */
 
 /** What a workbook may have unpacked: 10,000 rows are 3 MB. */
-const MAX_UNPACKED = 24 * 1024 * 1024
+const MAX_UNCOMPRESSED_BYTES = 24 * 1024 * 1024
 /** Rows that are read before other requests get their turn. */
-const ROWS_AT_A_TIME = 200
+const ROWS_PER_YIELD = 200
 /** Columns beyond these are ignored. */
 const MAX_CELLS = 100
 
 /** A title, a header, and what was written below the items. */
-const MAX_ABOVE = 100
+const MAX_NON_ITEM_ROWS = 100
 
 /** The library reads the shared parts of a workbook again for each sheet. */
 const MAX_SHEETS = 50
 
-const ENTRY = Buffer.from('PK\x01\x02', 'latin1')
+const ZIP_ENTRY_SIGNATURE = Buffer.from('PK\x01\x02', 'latin1')
 
 /** Adds up the sizes in the zip's directory. An entry that is larger than it claims is not unpacked. */
-function unpackedSize(bytes: Buffer): number {
+function sumUncompressedSizes(bytes: Buffer): number {
   let size = 0
-  for (let at = bytes.indexOf(ENTRY); at >= 0 && at + 28 <= bytes.length; at = bytes.indexOf(ENTRY, at + 4)) {
-    size += bytes.readUInt32LE(at + 24)
+  for (
+    let offset = bytes.indexOf(ZIP_ENTRY_SIGNATURE);
+    offset >= 0 && offset + 28 <= bytes.length;
+    offset = bytes.indexOf(ZIP_ENTRY_SIGNATURE, offset + 4)
+  ) {
+    size += bytes.readUInt32LE(offset + 24)
   }
   return size
 }
 
-export async function textOfWorkbook(bytes: Buffer): Promise<{ text: string } | NotRead> {
-  const unpacked = unpackedSize(bytes)
-  if (unpacked > MAX_UNPACKED) return tooMany
+export async function convertWorkbookToText(bytes: Buffer): Promise<{ text: string } | ParseFailure> {
+  const uncompressedBytes = sumUncompressedSizes(bytes)
+  if (uncompressedBytes > MAX_UNCOMPRESSED_BYTES) return TOO_MANY_ITEMS
   try {
-    const names: { name: string; index: number }[] = []
+    const visibleSheets: { name: string; index: number }[] = []
     await readXlsx(bytes, {
       sheets: ({ name, hidden, veryHidden }, index) => {
-        if (!hidden && !veryHidden) names.push({ name, index })
+        if (!hidden && !veryHidden) visibleSheets.push({ name, index })
         return false
       }
     })
-    if (names.length > MAX_SHEETS || names.length * unpacked > 2 * MAX_UNPACKED) return tooMany
+    if (visibleSheets.length > MAX_SHEETS || visibleSheets.length * uncompressedBytes > 2 * MAX_UNCOMPRESSED_BYTES)
+      return TOO_MANY_ITEMS
     let length = 0
     const sheets: string[] = []
-    for (const { name, index } of names) {
-      const rows = await rowsOf(bytes, index)
-      if (!rows) return tooMany
+    for (const { name, index } of visibleSheets) {
+      const rows = await readSheetRows(bytes, index)
+      if (!rows) return TOO_MANY_ITEMS
       // Any number of cells may refer to one long text.
       for (const row of rows) for (const cell of row) length += cell.length + 1
-      if (length > MAX_FILE) return tooMany
-      if (rows.length > 0) sheets.push(asSheet(name, asText(rows)))
+      if (length > MAX_IMPORT_SIZE) return TOO_MANY_ITEMS
+      if (rows.length > 0) sheets.push(formatSheet(name, formatRows(rows)))
     }
     return sheets.length > 0 ? { text: sheets.join('\n') } : { why: { key: 'file.empty' } }
   } catch {
@@ -61,17 +66,17 @@ export async function textOfWorkbook(bytes: Buffer): Promise<{ text: string } | 
 }
 
 /** Reads a sheet, with its empty rows so that line numbers stay right. Undefined if it has too many. */
-async function rowsOf(bytes: Buffer, sheet: number): Promise<string[][] | undefined> {
+async function readSheetRows(bytes: Buffer, sheet: number): Promise<string[][] | undefined> {
   const rows: string[][] = []
   let count = 0
   let filled = 0
   for await (const { index, values } of streamXlsxRows(bytes, { sheet })) {
     count += 1
-    if (count % ROWS_AT_A_TIME === 0) await letOthers()
-    const cells = values.slice(0, MAX_CELLS).map(textOf)
+    if (count % ROWS_PER_YIELD === 0) await yieldToEventLoop()
+    const cells = values.slice(0, MAX_CELLS).map(formatCell)
     if (!cells.some(Boolean)) continue
     filled += 1
-    if (index >= MAX_LINES || filled > MAX_ITEMS + MAX_ABOVE) return undefined
+    if (index >= MAX_IMPORT_LINES || filled > MAX_ITEMS + MAX_NON_ITEM_ROWS) return undefined
     while (rows.length < index) rows.push([''])
     rows.push(cells)
   }
@@ -79,12 +84,12 @@ async function rowsOf(bytes: Buffer, sheet: number): Promise<string[][] | undefi
 }
 
 /** Cells with tabs between; of a single column the lines, as one writes them. */
-const asText = (rows: string[][]): string =>
+const formatRows = (rows: string[][]): string =>
   rows.every(({ length }) => length <= 1)
     ? rows.map(([cell = '']) => cell.replace(/\s+/g, ' ')).join('\n')
     : Papa.unparse(rows, { delimiter: '\t', newline: '\n' })
 
-function textOf(value: CellValue): string {
+function formatCell(value: CellValue): string {
   if (value instanceof Date) {
     const [day = '', time = ''] = value.toISOString().slice(0, 16).split('T')
     // Excel stores a time without a date on its first day.

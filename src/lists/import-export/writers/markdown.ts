@@ -1,28 +1,28 @@
 import type { Language } from '../../../i18n/index.ts'
-import { lineOf } from '../../quick-entry/format.ts'
-import { asHeading } from '../parsers/headings.ts'
-import { templateLine } from '../parsers/template-line.ts'
-import type { FileList } from '../types.ts'
+import { formatItemLine } from '../../quick-entry/format.ts'
+import { escapeHeading } from '../parsers/headings.ts'
+import { formatTemplateLine } from '../parsers/template-line.ts'
+import type { ListData } from '../types.ts'
 
 /** Lists as people read and send them: each under its name, and what is of one shop under that. */
 
-const BOX = '- [ ] '
+const UNTICKED_PREFIX = '- [ ] '
 
-export const asMarkdown = (lists: readonly FileList[], language: Language): string =>
-  lists.map(list => `${linesOf(list, language).join('\n')}\n`).join('\n')
+export const formatMarkdown = (lists: readonly ListData[], language: Language): string =>
+  lists.map(list => `${formatListLines(list, language).join('\n')}\n`).join('\n')
 
-function linesOf({ name, isTemplate, items }: FileList, language: Language): string[] {
-  const lines = [`# ${asHeading(name)}`.trim(), '']
-  if (isTemplate) lines.push(templateLine(language), '')
-  let last = ''
+function formatListLines({ name, isTemplate, items }: ListData, language: Language): string[] {
+  const lines = [`# ${escapeHeading(name)}`.trim(), '']
+  if (isTemplate) lines.push(formatTemplateLine(language), '')
+  let currentShop = ''
   for (const { type, ...item } of items) {
-    if (item.shop !== last) {
+    if (item.shop !== currentShop) {
       if (lines.at(-1) !== '') lines.push('')
       // An empty one ends the shop above it.
-      lines.push(`## ${asHeading(item.shop)}`.trim(), '')
-      last = item.shop
+      lines.push(`## ${escapeHeading(item.shop)}`.trim(), '')
+      currentShop = item.shop
     }
-    lines.push(lineOf({ name: type, ...item }, language).replace(/^- (?!\[x\] )/, BOX))
+    lines.push(formatItemLine({ name: type, ...item }, language).replace(/^- (?!\[x\] )/, UNTICKED_PREFIX))
     if (item.note) lines.push(...item.note.split('\n').map(line => `  > ${line}`))
   }
   return lines

@@ -1,46 +1,50 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { readEntries } from '../../../../src/lists/quick-entry/entries.ts'
-import { errorsOf, readAll, see } from './entry-helpers.ts'
+import { parseQuickEntryText } from '../../../../src/lists/quick-entry/entries.ts'
+import { assertParses, getParseErrors, parseEntriesOrFail } from './entry-helpers.ts'
 
 test('boxes of any program are taken off, and what was ticked there is ticked', () => {
   const ticked =
     '[x] leite|[X] leite|[ x ] leite|[✓] leite|[✔️] leite|- [x] leite|* [X] leite|• [x] leite|1. [x] leite|(x) leite|☑ leite|☑️ leite|' +
     '☒ leite|✓ leite|✔ leite|✔︎ leite|✅ leite|✅leite|- ✓ leite|🗹 leite|~~leite~~|- ~~leite~~|~leite~|leite ✅|leite ✔️|- [ ] leite ✅|☑ 1. leite'
-  const open =
+  const unticked =
     '[ ] leite|[] leite|[\u00a0] leite|- [ ] leite|+ [ ] leite|• [ ] leite|( ) leite|☐ leite|☐leite|□ leite|◻️ leite|⬜ leite|' +
     '○ leite|◯ leite|❏ leite|🔲 leite|- ☐ leite|•leite|◦ leite|▪ leite|▪️ leite|● leite|⁃ leite|o\tleite|- leite|– leite'
   for (const [lines, done] of [
     [ticked, true],
-    [open, false]
+    [unticked, false]
   ] as const) {
     for (const line of lines.split('|')) {
       // Only lines that count have their numbers taken off.
-      const [entry] = readAll(/1\./.test(line) ? `${line}\n2. pão` : line)
+      const [entry] = parseEntriesOrFail(/1\./.test(line) ? `${line}\n2. pão` : line)
       assert.deepEqual([entry?.name, entry?.done], ['leite', done], line)
     }
   }
-  see('- [x] 2 kg laranjas @Lidl', '2 kg|laranjas|Lidl')
-  assert.deepEqual(errorsOf('- [ ]\n☐\n✓\n•'), ['1 field.required'])
+  assertParses('- [x] 2 kg laranjas @Lidl', '2 kg|laranjas|Lidl')
+  assert.deepEqual(getParseErrors('- [ ]\n☐\n✓\n•'), ['1 field.required'])
 })
 
 test('a box is read on either side of the shop', () => {
   const ticked =
     '@Lidl: [x] leite|@Lidl: ☑ leite|@Lidl: ✓leite|@Lidl: - [x] leite|@Lidl: ~~leite~~|@Lidl: leite ✅|[x] @Lidl: leite|- [x] @Lidl: leite|' +
     '@Lidl [x] leite|@Lidl ☑ leite|- @Lidl: [X] leite|@Lidl @Lidl: [x] leite|leite ✓ @Lidl|~~leite~~ @Lidl|~~leite @Lidl~~|[x] leite @Lidl'
-  const open =
+  const unticked =
     '@Lidl: [ ] leite|@Lidl: ☐ leite|@Lidl: - leite|@Lidl: - [ ] leite|@Lidl [ ] leite|@Lidl ☐ leite|[ ] @Lidl: leite'
   for (const [lines, done] of [
     [ticked, true],
-    [open, false]
+    [unticked, false]
   ] as const) {
     for (const line of lines.split('|')) {
-      const [entry] = readAll(line)
+      const [entry] = parseEntriesOrFail(line)
       assert.deepEqual([entry?.name, entry?.shop, entry?.done], ['leite', 'Lidl', done], line)
     }
   }
-  see('@Pingo Doce: [x] 2 kg laranjas\n@Pingo Doce [x] 3x leite', '2 kg|laranjas|Pingo Doce', '3|leite|Pingo Doce')
-  const known = readEntries('@Lidl [x] pão\n@Lidl - pão', { shops: ['Lidl'] })
+  assertParses(
+    '@Pingo Doce: [x] 2 kg laranjas\n@Pingo Doce [x] 3x leite',
+    '2 kg|laranjas|Pingo Doce',
+    '3|leite|Pingo Doce'
+  )
+  const known = parseQuickEntryText('@Lidl [x] pão\n@Lidl - pão', { shops: ['Lidl'] })
   assert.ok(known.ok)
   assert.deepEqual(
     known.entries.map(({ name, shop, done }) => [name, shop, done]),
@@ -49,21 +53,21 @@ test('a box is read on either side of the shop', () => {
       ['pão', 'Lidl', false]
     ]
   )
-  assert.deepEqual(errorsOf('@Lidl: [x]\n@Lidl: -\n@Lidl ☐\n@Lidl [x]'), [
+  assert.deepEqual(getParseErrors('@Lidl: [x]\n@Lidl: -\n@Lidl ☐\n@Lidl [x]'), [
     '1 quick.onlyShop',
     '2 quick.onlyShop',
     '3 quick.onlyShop',
     '4 quick.onlyShop'
   ])
   for (const line of ['@Lidl: [x]leite', '@Lidl: [x](leite)']) {
-    const [entry] = readAll(line)
+    const [entry] = parseEntriesOrFail(line)
     assert.deepEqual([entry?.name, entry?.done], [line.slice(7), false])
   }
 })
 
 test('what only looks like a box is kept', () => {
   for (const name of ['[x]leite', '[leite]', '(leite)', 'X leite', '[x](leite)', 'o leite', '❌ leite', '~10 ovos']) {
-    const [entry] = readAll(name)
+    const [entry] = parseEntriesOrFail(name)
     assert.deepEqual([entry?.name, entry?.done], [name, false], name)
   }
 })

@@ -1,26 +1,32 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { errorsOf, readAll, see } from './entry-helpers.ts'
+import { assertParses, getParseErrors, parseEntriesOrFail } from './entry-helpers.ts'
 
 test('the shop of a line goes before that of the heading', () => {
-  see('sal\n# Lidl\npão\nleite @Aldi', '|sal', '|pão|Lidl', '|leite|Aldi')
+  assertParses('sal\n# Lidl\npão\nleite @Aldi', '|sal', '|pão|Lidl', '|leite|Aldi')
 })
 
 test('a line with a colon at its end is the shop of those below it', () => {
-  see('Lidl:\n leite\n pão', '|leite|Lidl', '|pão|Lidl')
-  see('sal\nPingo Doce :\n- leite\n\n@Aldi:\npão @Talho\novos', '|sal', '|leite|Pingo Doce', '|pão|Talho', '|ovos|Aldi')
-  see('@Lidl @Aldi:\nleite\nMercado, Talho:\nsal', '|leite|Lidl, Aldi', '|sal|Mercado, Talho')
-  see('- Lidl:\n  - [ ] 2 kg arroz\n  - 7up', '2 kg|arroz|Lidl', '|7up|Lidl')
-  see('Lidl:\n1. leite\n2. pão', '|leite|Lidl', '|pão|Lidl')
-  see('# Lidl\nleite\n## Fruta\nuvas', '|leite|Lidl', '|uvas|Fruta')
-  see('# Sábado\n## Lidl\nleite\nFruta:\nuvas', '|leite|Lidl', '|uvas|Fruta')
-  see('"Lidl:"\nleite', '|Lidl:', '|leite')
-  see('leite @Lidl:\n[x] Sal:', '|leite|Lidl:', '|Sal:')
+  assertParses('Lidl:\n leite\n pão', '|leite|Lidl', '|pão|Lidl')
+  assertParses(
+    'sal\nPingo Doce :\n- leite\n\n@Aldi:\npão @Talho\novos',
+    '|sal',
+    '|leite|Pingo Doce',
+    '|pão|Talho',
+    '|ovos|Aldi'
+  )
+  assertParses('@Lidl @Aldi:\nleite\nMercado, Talho:\nsal', '|leite|Lidl, Aldi', '|sal|Mercado, Talho')
+  assertParses('- Lidl:\n  - [ ] 2 kg arroz\n  - 7up', '2 kg|arroz|Lidl', '|7up|Lidl')
+  assertParses('Lidl:\n1. leite\n2. pão', '|leite|Lidl', '|pão|Lidl')
+  assertParses('# Lidl\nleite\n## Fruta\nuvas', '|leite|Lidl', '|uvas|Fruta')
+  assertParses('# Sábado\n## Lidl\nleite\nFruta:\nuvas', '|leite|Lidl', '|uvas|Fruta')
+  assertParses('"Lidl:"\nleite', '|Lidl:', '|leite')
+  assertParses('leite @Lidl:\n[x] Sal:', '|leite|Lidl:', '|Sal:')
   for (const title of ['Lista:', 'LISTA DE COMPRAS:', '🛒 Compras:', 'Shopping list:', 'Lista de la compra :']) {
-    see(`${title}\nleite\nLidl:\npão`, '|leite', '|pão|Lidl')
-    see(`${title}\nLidl:\npão\n${title}\nsal`, '|pão|Lidl', '|sal')
+    assertParses(`${title}\nleite\nLidl:\npão`, '|leite', '|pão|Lidl')
+    assertParses(`${title}\nLidl:\npão\n${title}\nsal`, '|pão|Lidl', '|sal')
   }
-  see('Ingredientes:\nsal', '|sal')
+  assertParses('Ingredientes:\nsal', '|sal')
 })
 
 test('what a list is called may stand above all others, with or without a colon', () => {
@@ -32,18 +38,18 @@ test('what a list is called may stand above all others, with or without a colon'
     'LISTA DO LIDL',
     'Shopping list for Sunday'
   ]) {
-    see(`${title}\n✅ leite\n✅ pão`, '|leite', '|pão')
-    assert.ok(readAll(`${title}\n✅ leite\n✅ pão`).every(({ done }) => !done))
+    assertParses(`${title}\n✅ leite\n✅ pão`, '|leite', '|pão')
+    assert.ok(parseEntriesOrFail(`${title}\n✅ leite\n✅ pão`).every(({ done }) => !done))
   }
-  see('Compras', '|Compras')
-  see('leite\nCompras', '|leite', '|Compras')
-  see('Lista de leite, pão\nsal', '|Lista de leite, pão', '|sal')
-  see('"Compras"\nleite', '|Compras', '|leite')
-  see('- Compras\n- leite', '|Compras', '|leite')
+  assertParses('Compras', '|Compras')
+  assertParses('leite\nCompras', '|leite', '|Compras')
+  assertParses('Lista de leite, pão\nsal', '|Lista de leite, pão', '|sal')
+  assertParses('"Compras"\nleite', '|Compras', '|leite')
+  assertParses('- Compras\n- leite', '|Compras', '|leite')
 })
 
 test('headings with nothing below them are named, and nothing is added', () => {
-  const wrong: Record<string, number[]> = {
+  const errorLines: Record<string, number[]> = {
     'Lidl:': [1],
     'Pingo Doce :': [1],
     'Lista:': [1],
@@ -55,12 +61,12 @@ test('headings with nothing below them are named, and nothing is added', () => {
     '# Lidl\n# Aldi\nleite\n## Fruta': [1, 4],
     'Lidl:\nLista:\nleite': [1]
   }
-  for (const [text, lines] of Object.entries(wrong)) {
+  for (const [text, lines] of Object.entries(errorLines)) {
     assert.deepEqual(
-      errorsOf(text),
+      getParseErrors(text),
       lines.map(line => `${line} quick.onlyShop`),
       text
     )
   }
-  assert.deepEqual(errorsOf(`${'a'.repeat(141)}:\nleite`), ['1 field.tooLong'])
+  assert.deepEqual(getParseErrors(`${'a'.repeat(141)}:\nleite`), ['1 field.tooLong'])
 })

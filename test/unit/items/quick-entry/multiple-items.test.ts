@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { readEntries } from '../../../../src/lists/quick-entry/entries.ts'
-import { see, shown } from './entry-helpers.ts'
+import { parseQuickEntryText } from '../../../../src/lists/quick-entry/entries.ts'
+import { assertParses, summariseEntry } from './entry-helpers.ts'
 
-const othersOf = (text: string): string[] => {
-  const read = readEntries(text)
-  assert.ok(read.ok, text)
-  return read.others.map(shown)
+const getAlternatives = (text: string): string[] => {
+  const result = parseQuickEntryText(text)
+  assert.ok(result.ok, text)
+  return result.alternatives.map(summariseEntry)
 }
 
 test('a line that names three things or more is as many items, and may be one instead', () => {
@@ -18,13 +18,13 @@ test('a line that names three things or more is as many items, and may be one in
     ['tomates, aguacates e higos', 'tomates', 'aguacates', 'higos'],
     ['leite,pão,ovos', 'leite', 'pão', 'ovos']
   ] as const) {
-    see(text, ...items.map(item => `|${item}`))
-    assert.deepEqual(othersOf(text), [`|${text}`])
+    assertParses(text, ...items.map(item => `|${item}`))
+    assert.deepEqual(getAlternatives(text), [`|${text}`])
   }
-  see('2 kg batatas, cebolas e 3 alhos @Lidl', '2 kg|batatas', '|cebolas', '3|alhos|Lidl')
-  see('@Lidl: 2 kg batatas, cebolas e 3 alhos', '2 kg|batatas|Lidl', '|cebolas|Lidl', '3|alhos|Lidl')
-  see('Leite: 2 L, Pão: 1, Ovos: 12', '2 l|Leite', '|Pão', '12|Ovos')
-  see('Lidl:\nleite, pão e ovos', '|leite|Lidl', '|pão|Lidl', '|ovos|Lidl')
+  assertParses('2 kg batatas, cebolas e 3 alhos @Lidl', '2 kg|batatas', '|cebolas', '3|alhos|Lidl')
+  assertParses('@Lidl: 2 kg batatas, cebolas e 3 alhos', '2 kg|batatas|Lidl', '|cebolas|Lidl', '3|alhos|Lidl')
+  assertParses('Leite: 2 L, Pão: 1, Ovos: 12', '2 l|Leite', '|Pão', '12|Ovos')
+  assertParses('Lidl:\nleite, pão e ovos', '|leite|Lidl', '|pão|Lidl', '|ovos|Lidl')
 })
 
 test('a line that may name two things is one item, and may be two instead', () => {
@@ -37,16 +37,16 @@ test('a line that may name two things is one item, and may be two instead', () =
     ['leite, Mimosa', 'leite', 'Mimosa'],
     ['toalhas grandes de banho azuis, cortinas', 'toalhas grandes de banho azuis', 'cortinas']
   ] as const) {
-    see(text, `|${text}`)
+    assertParses(text, `|${text}`)
     assert.deepEqual(
-      othersOf(text),
+      getAlternatives(text),
       items.map(item => `|${item}`)
     )
   }
 })
 
 test('a line of a whole week is as many items as it names', () => {
-  see(
+  assertParses(
     'pão, ovos, manteiga, arroz, 2 kg laranjas @Mercado, meio quilo de carne picada, uma dúzia de iogurtes, detergente da loiça, azeite e 6 latas de atum',
     ...['|pão', '|ovos', '|manteiga', '|arroz', '2 kg|laranjas|Mercado', '0,5 kg|carne picada', '12|iogurtes'],
     ...['|detergente da loiça', '|azeite', '6 latas|atum']
@@ -67,7 +67,7 @@ test('an amount in words begins another item, in each language', () => {
     ['leche, media docena de huevos, pan', '|leche', '6|huevos', '|pan'],
     ['leche, tres cuartos de kilo de jamón, medio pollo', '|leche', '0,75 kg|jamón', '|medio pollo']
   ] as const) {
-    see(text, ...items)
+    assertParses(text, ...items)
   }
 })
 
@@ -83,12 +83,12 @@ test('two short names with a comma between are two items, and may be one instead
     ['leite (2), pão (x3)', '2|leite', '3|pão'],
     ['azeite e 6 latas de atum', '|azeite', '6 latas|atum']
   ] as const) {
-    see(text, ...items)
-    assert.deepEqual(othersOf(text), [`|${text}`])
+    assertParses(text, ...items)
+    assert.deepEqual(getAlternatives(text), [`|${text}`])
   }
-  see('2 leites, 3 pães', '2|leites', '3|pães')
-  see('leite; pão; ovos', '|leite', '|pão', '|ovos')
-  see('"leite, pão", fruta (maçã, pera), ovos', '|leite, pão', '|fruta (maçã, pera)', '|ovos')
+  assertParses('2 leites, 3 pães', '2|leites', '3|pães')
+  assertParses('leite; pão; ovos', '|leite', '|pão', '|ovos')
+  assertParses('"leite, pão", fruta (maçã, pera), ovos', '|leite, pão', '|fruta (maçã, pera)', '|ovos')
 })
 
 test('a line that names one thing, and one of several lines, are nothing else', () => {
@@ -110,7 +110,7 @@ test('a line that names one thing, and one of several lines, are nothing else', 
     '"leite, pão e ovos"',
     '- leite, pão e ovos'
   ]) {
-    assert.deepEqual(othersOf(text), [], text)
+    assert.deepEqual(getAlternatives(text), [], text)
   }
-  see('leite, pão e ovos\nsal', '|leite, pão e ovos', '|sal')
+  assertParses('leite, pão e ovos\nsal', '|leite, pão e ovos', '|sal')
 })

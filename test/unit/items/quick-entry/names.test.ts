@@ -1,8 +1,8 @@
 import { test } from 'node:test'
-import { see, seeEach } from './entry-helpers.ts'
+import { assertEachParses, assertParses } from './entry-helpers.ts'
 
 test('what is quoted is the name, and marks of emphasis are no part of it', () => {
-  seeEach({
+  assertEachParses({
     '2 “19 Crimes”': '2|19 Crimes',
     '„7 vidas“ x2': '2|7 vidas',
     '"7 vidas": 2': '2|7 vidas',
@@ -17,7 +17,7 @@ test('what is quoted is the name, and marks of emphasis are no part of it', () =
   })
 })
 
-const names = (
+const ambiguousNames = (
   'missa 10:30|missa 10:30 h|lixa 40 - 60|pizza - 4 queijos|jogo: 7 vidas|vinho: 2019|vinho – 2019|whisky - 12 anos|código: 007|2027 - agenda|' +
   'coca-cola|meio-gordo|a_b_c|2*3*4|*leite|snake_case|http://example.pt/a?b=2|vitamina: A|5* hotel *|: 2' +
   '|' +
@@ -33,7 +33,7 @@ const names = (
 ).split('|')
 
 test('in doubt a line is a name, and loses nothing', () => {
-  seeEach(Object.fromEntries(names.map(name => [name, `|${name}`])))
+  assertEachParses(Object.fromEntries(ambiguousNames.map(name => [name, `|${name}`])))
 })
 
 test('a number before what is sold under a name with a unit in it counts the whole name', () => {
@@ -45,6 +45,6 @@ test('a number before what is sold under a name with a unit in it counts the who
     'bottle caps',
     'rolos de primavera'
   ]) {
-    see(`2 ${name}`, `2|${name}`)
+    assertParses(`2 ${name}`, `2|${name}`)
   }
 })

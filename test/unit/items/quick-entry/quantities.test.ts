@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { readAll, seeEach } from './entry-helpers.ts'
+import { assertEachParses, parseEntriesOrFail } from './entry-helpers.ts'
 
 test('a quantity stands before the name, with a unit or without', () => {
-  seeEach({
+  assertEachParses({
     '2kg laranjas': '2 kg|laranjas',
     '2 Kg de laranjas': '2 kg|laranjas',
     '2 quilos de laranjas': '2 kg|laranjas',
@@ -42,7 +42,7 @@ test('a quantity stands before the name, with a unit or without', () => {
 })
 
 test('a quantity stands after the name', () => {
-  seeEach({
+  assertEachParses({
     leite: '|leite',
     'água 1.500 ml': '1500 ml|água',
     'leite 1.000 l': '1 l|leite',
@@ -71,7 +71,7 @@ test('a quantity stands after the name', () => {
 })
 
 test('numbers may be words, in each language', () => {
-  seeEach({
+  assertEachParses({
     'meio quilo de fiambre': '0,5 kg|fiambre',
     'Meio litro de natas': '0,5 l|natas',
     'um quilo e meio de carne': '1,5 kg|carne',
@@ -114,7 +114,7 @@ test('numbers may be words, in each language', () => {
 })
 
 test('what somebody will do with it is no part of the name', () => {
-  seeEach({
+  assertEachParses({
     'comprar café': '|café',
     'Comprar 2 kg laranjas @Lidl': '2 kg|laranjas|Lidl',
     'trazer pão': '|pão',
@@ -125,7 +125,7 @@ test('what somebody will do with it is no part of the name', () => {
 })
 
 test('a pack is a unit', () => {
-  seeEach({
+  assertEachParses({
     '1.5 pacotes de massa': '1,5 pacotes|massa',
     'arroz (2 pacotes)': '2 pacotes|arroz',
     '1 caixa ovos': '1 caixa|ovos',
@@ -140,7 +140,7 @@ test('a pack is a unit', () => {
 })
 
 test('signs between a name and its quantity belong to neither', () => {
-  seeEach({
+  assertEachParses({
     'Leite: 2 L': '2 l|Leite',
     'Leite:2L': '2 l|Leite',
     'Leite – 2 L': '2 l|Leite',
@@ -184,9 +184,9 @@ test('signs between a name and its quantity belong to neither', () => {
 })
 
 test('it is said which parts were written, so that the rest may be filled in', () => {
-  const said = (text: string) => readAll(text)[0]?.said
-  assert.deepEqual(said('leite'), { quantity: false, unit: false, shop: false })
-  assert.deepEqual(said('1 leite'), { quantity: true, unit: false, shop: false })
-  assert.deepEqual(said('1 kg arroz @Lidl'), { quantity: true, unit: true, shop: true })
-  assert.deepEqual(said('# Lidl\narroz'), { quantity: false, unit: false, shop: true })
+  const explicitParts = (text: string) => parseEntriesOrFail(text)[0]?.explicit
+  assert.deepEqual(explicitParts('leite'), { quantity: false, unit: false, shop: false })
+  assert.deepEqual(explicitParts('1 leite'), { quantity: true, unit: false, shop: false })
+  assert.deepEqual(explicitParts('1 kg arroz @Lidl'), { quantity: true, unit: true, shop: true })
+  assert.deepEqual(explicitParts('# Lidl\narroz'), { quantity: false, unit: false, shop: true })
 })

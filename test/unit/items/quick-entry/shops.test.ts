@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { readEntries } from '../../../../src/lists/quick-entry/entries.ts'
+import { parseQuickEntryText } from '../../../../src/lists/quick-entry/entries.ts'
 import { splitShops } from '../../../../src/lists/shops/shop-names.ts'
-import { seeEach, shown } from './entry-helpers.ts'
+import { assertEachParses, summariseEntry } from './entry-helpers.ts'
 
 test('a shop stands behind an at sign, before the item or after it', () => {
-  seeEach({
+  assertEachParses({
     '2 kg laranjas @Pingo Doce': '2 kg|laranjas|Pingo Doce',
     'farinha (2.000 gramas) @Lidl': '2000 g|farinha|Lidl',
     'farinha @Lidl 1.000 g': '1000 g|farinha|Lidl',
@@ -42,24 +42,24 @@ test('a shop stands behind an at sign, before the item or after it', () => {
 
 test('a line may begin with a shop that is known', () => {
   const shops = ['Lidl', 'Pingo Doce', 'Pingo', '24h']
-  const read = (text: string) => {
-    const all = readEntries(text, { shops })
-    return all.ok ? all.entries.map(shown).join() : all.errors.map(({ error }) => error.key).join()
+  const parse = (text: string) => {
+    const result = parseQuickEntryText(text, { shops })
+    return result.ok ? result.entries.map(summariseEntry).join() : result.errors.map(({ error }) => error.key).join()
   }
-  assert.equal(read('@Lidl pão'), '|pão|Lidl')
-  assert.equal(read('@lídl 2 pães'), '2|pães|lídl')
-  assert.equal(read('@Pingo Doce pão doce'), '|pão doce|Pingo Doce')
-  assert.equal(read('@Aldi @Lidl pão'), '|pão|Aldi, Lidl')
-  assert.equal(read('@Lidl leite: 2 L'), '2 l|leite|Lidl')
-  for (const only of ['@Lidl', '@pingo doce', '@Aldi pão', '@Lidlo pão'])
-    assert.equal(read(only), 'quick.onlyShop', only)
+  assert.equal(parse('@Lidl pão'), '|pão|Lidl')
+  assert.equal(parse('@lídl 2 pães'), '2|pães|lídl')
+  assert.equal(parse('@Pingo Doce pão doce'), '|pão doce|Pingo Doce')
+  assert.equal(parse('@Aldi @Lidl pão'), '|pão|Aldi, Lidl')
+  assert.equal(parse('@Lidl leite: 2 L'), '2 l|leite|Lidl')
+  for (const text of ['@Lidl', '@pingo doce', '@Aldi pão', '@Lidlo pão'])
+    assert.equal(parse(text), 'quick.onlyShop', text)
 })
 
 test('a shop that is known needs no at sign, in each language', () => {
   const shops = ['Continente', 'Lidl', 'Tesco', 'Mercadona', '']
-  const read = (text: string) => {
-    const all = readEntries(text, { shops })
-    return all.ok ? all.entries.map(shown).join() : all.errors.map(({ error }) => error.key).join()
+  const parse = (text: string) => {
+    const result = parseQuickEntryText(text, { shops })
+    return result.ok ? result.entries.map(summariseEntry).join() : result.errors.map(({ error }) => error.key).join()
   }
   const expected = {
     'detergente da loiça no Continente': '|detergente da loiça|Continente',
@@ -78,13 +78,13 @@ test('a shop that is known needs no at sign, in each language', () => {
     'Aldi: fraldas': '|Aldi: fraldas',
     'fraldas (Aldi)': '|fraldas (Aldi)'
   }
-  assert.deepEqual(Object.fromEntries(Object.keys(expected).map(text => [text, read(text)])), expected)
+  assert.deepEqual(Object.fromEntries(Object.keys(expected).map(text => [text, parse(text)])), expected)
 })
 
 test('a shop is that of the item before it, up to the next comma, unless another shop follows', () => {
-  const read = (text: string, ...shops: string[]) => {
-    const all = readEntries(text, { shops })
-    return all.ok ? all.entries.map(shown) : all.errors.map(({ error }) => error.key)
+  const parse = (text: string, ...shops: string[]) => {
+    const result = parseQuickEntryText(text, { shops })
+    return result.ok ? result.entries.map(summariseEntry) : result.errors.map(({ error }) => error.key)
   }
   const rows: [string, string[], ...string[]][] = [
     ['alface, tomate @Mercado, pepino', [], '|alface', '|tomate|Mercado', '|pepino'],
@@ -104,7 +104,7 @@ test('a shop is that of the item before it, up to the next comma, unless another
     ['@Mercado alface, 2 kg peras', [], 'quick.onlyShop'],
     ['pão @Lidl, Aldi\nsal', [], '|pão|Lidl, Aldi', '|sal']
   ]
-  for (const [text, known, ...expected] of rows) assert.deepEqual(read(text, ...known), expected, text)
+  for (const [text, known, ...expected] of rows) assert.deepEqual(parse(text, ...known), expected, text)
 })
 
 test('the shops of an item are divided by commas, each once, however it is written', () => {
