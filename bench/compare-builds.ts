@@ -132,7 +132,7 @@ async function compare(
   })) as [{ web: number; database: number }, { web: number; database: number }]
   const ratio = median(ratios.map(({ total }) => total))
   reportResult(
-    `${label}: processor time to the older build's`,
+    `${label}: CPU time relative to the older build`,
     `${formatNumber(ratio)} (web server alone ${formatNumber(median(ratios.map(({ web }) => web)))}: ${formatNumber(current.web)} to ${formatNumber(older.web)} µs; database ${formatNumber(current.database)} to ${formatNumber(older.database)} µs)`,
     'at most 1.05',
     ratio <= 1.05

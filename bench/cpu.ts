@@ -34,7 +34,7 @@ function readStat(pid: number): ProcessStat | undefined {
 /** Processor time that a process and its children have used so far, in milliseconds; those of the children that ended, too. */
 export function getTotalCpuMs(pid: number): number {
   const self = readStat(pid)
-  if (!self) throw new Error(`there is no process ${pid}`)
+  if (!self) throw new Error(`no such process: ${pid}`)
   const children = readdirSync('/proc')
     .filter(name => /^\d+$/.test(name))
     .map(name => readStat(Number(name)))

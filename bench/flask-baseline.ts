@@ -23,7 +23,7 @@ export async function startFlaskBaseline(databaseUrl: string): Promise<RunningSe
     PYTHONDONTWRITEBYTECODE: '1'
   }
   if (spawnSync('gunicorn', ['--check-config', 'carrinho:app'], { cwd: folder, env }).status !== 0) {
-    console.error(`without the guide's Flask application, which needs: apt-get install ${PACKAGES}`)
+    console.error(`skipping the Flask baseline, which needs: apt-get install ${PACKAGES}`)
     return undefined
   }
   await storeWerkzeugHash(databaseUrl)

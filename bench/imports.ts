@@ -53,9 +53,9 @@ export async function measureImports(serve: () => Promise<RunningServer>): Promi
         if (response.status !== status) throw new Error(`${step} of ${format} returned ${response.status}`)
       })
       reportResult(
-        `the largest ${format}, ${step}: processor time; memory more at its peak; others' longest wait`,
+        `the largest ${format}, ${step}: CPU time; additional peak memory; longest wait of other requests`,
         `${formatNumber(getTotalCpuMs(app.pid) - cpuMsBefore)} ms; ${formatNumber(app.peakMb() - residentMbBefore)} MB; ${formatNumber(waitMs)} ms`,
-        "a wait under 1,100 ms, after which the lab's HAProxy takes a server for dead",
+        "a wait under 1,100 ms, after which the lab's HAProxy marks a server as down",
         waitMs < 1100
       )
     }

@@ -64,7 +64,7 @@ export async function measureInputs(): Promise<void> {
   const [wide, long] = [header + 'a;'.repeat(2_000_000), header + rows.join('')]
   const ratio = (await measureMinCpuMs(() => parseLists(wide))) / (await measureMinCpuMs(() => parseLists(long)))
   reportResult(
-    'a CSV row of two million cells, to a file of ordinary rows of that size',
+    'a CSV row of two million cells, relative to a file of ordinary rows of that size',
     formatNumber(ratio),
     'below 1',
     ratio < 1
@@ -77,7 +77,7 @@ export async function measureInputs(): Promise<void> {
     ['request', await findCostliestRequest(), MAX_REQUEST_HASHES]
   ] as const) {
     reportResult(
-      `the costliest ${inputKind}, to a SHA-256 hash of 10 MB`,
+      `the costliest ${inputKind}, relative to a SHA-256 hash of 10 MB`,
       `${formatNumber(ms / hashMs)} (${formatNumber(ms)} ms, ${label})`,
       `at most ${maxHashes}`,
       ms <= maxHashes * hashMs

@@ -233,7 +233,7 @@ async function compare(
     formatNumber(median(samples[index].map(cost => cost[metric])))
   reportResult(
     label,
-    `${formatNumber(median(cpu))} (half of the rounds: ${spread}; ${formatMedian(0, 'cpuMs')} and ${formatMedian(1, 'cpuMs')} ms; waiting: ${formatNumber(median(ratios('waitMs')))}, ${formatMedian(0, 'waitMs')} and ${formatMedian(1, 'waitMs')} ms)`,
+    `${formatNumber(median(cpu))} (interquartile range: ${spread}; ${formatMedian(0, 'cpuMs')} and ${formatMedian(1, 'cpuMs')} ms; latency: ${formatNumber(median(ratios('waitMs')))}, ${formatMedian(0, 'waitMs')} and ${formatMedian(1, 'waitMs')} ms)`,
     'at most 1.10',
     median(cpu) <= 1.1
   )
@@ -327,8 +327,8 @@ async function compareHistories(engine: Engine, deployment: Deployment): Promise
     const { cpuMs, waitMs } = await measureCost(deployment, openPage(old, `/carrinho/historico/${CHANGES - ago}`), 3)
     reportResult(
       `${labelPrefix}: as it was ${formatNumber(ago)} changes ago`,
-      `${formatNumber(cpuMs)} ms (waiting: ${formatNumber(waitMs)} ms)`,
-      'told, no aim',
+      `${formatNumber(cpuMs)} ms (latency: ${formatNumber(waitMs)} ms)`,
+      'no target',
       true
     )
   }
@@ -348,8 +348,8 @@ async function measureLongList(engine: Engine, deployment: Deployment): Promise<
     ['to print', '/carrinho/imprimir'],
     ['to move items', '/carrinho/mover'],
     ['a search with one hit', '/procurar?q=1999'],
-    ['a search with 100', '/procurar?q=produto'],
-    ['a search without', '/procurar?q=abacate']
+    ['a search with 100 hits', '/procurar?q=produto'],
+    ['a search without hits', '/procurar?q=abacate']
   ] as const) {
     const action = openPage(visitor, path)
     await measureCost(deployment, action, 10)
@@ -359,7 +359,7 @@ async function measureLongList(engine: Engine, deployment: Deployment): Promise<
     const cpuMs = median(costs.map(cost => cost.cpuMs))
     reportResult(
       `${ENGINE_NAMES[engine]}, ${formatNumber(MAX_ITEMS)} items: ${label}`,
-      `${formatNumber(cpuMs)} ms (waiting: ${formatNumber(median(latencies))}, the slowest tenth from ${formatNumber(quantile(latencies, 0.9))} ms)`,
+      `${formatNumber(cpuMs)} ms (latency: ${formatNumber(median(latencies))}, p90 ${formatNumber(quantile(latencies, 0.9))} ms)`,
       'under 100 ms',
       cpuMs < 100
     )

@@ -106,9 +106,9 @@ async function measure(loss: string): Promise<void> {
       body: JSON.stringify({ items })
     })
     if (!fillResponse.ok) throw new Error(await fillResponse.text())
-    console.log('way | whole | broken off | errors | median, s | 99 %, s | longest, s')
+    console.log('route | complete | truncated | errors | median, s | 99 %, s | longest, s')
     for (const [route, url, lossyLink] of [
-      ['straight, loss at the client', direct, 0],
+      ['direct, loss at the client', direct, 0],
       ['HAProxy, loss at the client', balanced, 0],
       ['HAProxy, loss at the web server', balanced, 1]
     ] as const) {

@@ -61,7 +61,7 @@ export async function measurePhone(visitor: BenchClient, executablePath: string)
       `${formatNumber(lowerQuartile(metric))} ms, the best quarter of ${ROUNDS} (median ${formatNumber(median(getValues(metric)))}, least ${formatNumber(Math.min(...getValues(metric)))})`
     const [networkMs, thread] = [median(getValues('linkMs')), median(getValues('threadMs'))]
     reportResult(
-      `a list of 30 on a slow phone, ${name} visit: what comes over the line`,
+      `a list of 30 on a slow phone, ${name} visit: bytes transferred`,
       `${formatNumber(bytes / 1024)} KB`,
       'at most 36 KB',
       bytes <= 36 * 1024
@@ -79,7 +79,7 @@ export async function measurePhone(visitor: BenchClient, executablePath: string)
       lowerQuartile('readyMs') < 1000
     )
     reportResult(
-      'the same, by what the link and the thread take',
+      'the same, calculated from network and main thread time',
       `${formatNumber(networkMs + thread)} ms (${formatNumber(networkMs)} and ${formatNumber(thread)})`,
       'under 1,000 ms',
       networkMs + thread < 1000

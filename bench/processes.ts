@@ -86,5 +86,5 @@ export async function runCli(args: string[], env: Record<string, string>, folder
     stdio: ['ignore', 'ignore', 'inherit']
   })
   const [code] = await once(child, 'exit')
-  if (code !== 0) throw new Error(`carrinho ${args.join(' ')} ended with ${code}`)
+  if (code !== 0) throw new Error(`carrinho ${args.join(' ')} exited with code ${code}`)
 }

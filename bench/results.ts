@@ -4,13 +4,13 @@ const rows: { label: string; measured: string; target: string; isMet: boolean }[
 
 export function reportResult(label: string, measured: string, target: string, isMet: boolean): void {
   rows.push({ label, measured, target, isMet })
-  console.error(`${isMet ? 'holds' : 'MISSED'}: ${label}: ${measured} (aim: ${target})`)
+  console.error(`${isMet ? 'holds' : 'MISSED'}: ${label}: ${measured} (target: ${target})`)
 }
 
 export const areAllTargetsMet = (): boolean => rows.every(row => row.isMet)
 
 export function printResults(): void {
-  console.log('| what | measured | aim |\n|---|---|---|')
+  console.log('| benchmark | measured | target |\n|---|---|---|')
   for (const { label, measured, target, isMet } of rows)
     console.log(`| ${label} | ${measured}${isMet ? '' : ' **missed**'} | ${target} |`)
 }

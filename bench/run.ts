@@ -33,7 +33,7 @@ const SECONDS = Number(process.env.BENCH_SECONDS ?? 4)
 const CONNECTIONS = 16
 const PAGES = 2000
 const OTHER_ACCOUNTS_ITEMS = 1_000_000
-const LIST_PAGE_LABEL = 'a signed-in page of 20 items: processor time of the web server'
+const LIST_PAGE_LABEL = 'a signed-in page of 20 items: CPU time of the web server'
 /** `npm run bench -- list login` measures these parts only. */
 const BENCHMARKS = ['list', 'together', 'imports', 'login', 'memory', 'visit', 'phone', 'others', 'postgres'] as const
 const args = process.argv.slice(2)
@@ -63,7 +63,7 @@ if (args[0] === 'before') {
 }
 for (const name of args) {
   if (!BENCHMARKS.some(benchmark => benchmark === name))
-    throw new Error(`no part ${name}: there are ${BENCHMARKS.join(', ')}, lists, inputs, before, scale`)
+    throw new Error(`unknown benchmark ${name}: expected one of ${BENCHMARKS.join(', ')}, lists, inputs, before, scale`)
 }
 const isSelected = (benchmark: (typeof BENCHMARKS)[number]) => args.length === 0 || args.includes(benchmark)
 const SECRET = 'only for the bench and never elsewhere'
@@ -131,7 +131,7 @@ async function main() {
       await visitor.signUp('Ana Martins', BENCH_EMAIL, BENCH_PASSWORD)
       await seedPostgresItems(postgres.url)
       const [ms = 0] = await measurePageCpuMs({ visitor, pids: [app.pid] })
-      reportResult(`${LIST_PAGE_LABEL}, on PostgreSQL`, `${formatNumber(ms)} ms`, 'told, no aim', true)
+      reportResult(`${LIST_PAGE_LABEL}, on PostgreSQL`, `${formatNumber(ms)} ms`, 'no target', true)
       reportMemory(app, 'PostgreSQL')
     }
   } finally {
@@ -158,7 +158,7 @@ interface PageTarget {
 async function measurePageCpuMs(...targets: PageTarget[]): Promise<number[]> {
   for (const { visitor } of targets) {
     if (!(await visitor.open('/carrinho/')).includes('Produto número 19'))
-      throw new Error('the page has not all 20 items')
+      throw new Error('the page does not show all 20 items')
   }
   const costs = targets.map((): number[] => [])
   for (let round = 0; round <= ROUNDS; round++) {
@@ -175,7 +175,7 @@ async function measureRoundCpuMs({ visitor, pids }: PageTarget): Promise<number>
     connections: CONNECTIONS,
     amount: PAGES
   })
-  if (result['2xx'] !== PAGES) throw new Error('not every page came')
+  if (result['2xx'] !== PAGES) throw new Error('some page requests failed')
   const used = pids.map((pid, index) => getCpuMsBetween(before[index] ?? new Map(), takeCpuSnapshot(pid)))
   return used.reduce((sum, ms) => sum + ms, 0) / PAGES
 }
@@ -189,7 +189,7 @@ async function measureList(
   const appTarget = { visitor, pids: [app.pid] }
   if (!baseline) {
     const [ms = 0] = await measurePageCpuMs(appTarget)
-    return reportResult(LIST_PAGE_LABEL, `${formatNumber(ms)} ms`, 'told, no aim', true)
+    return reportResult(LIST_PAGE_LABEL, `${formatNumber(ms)} ms`, 'no target', true)
   }
   const baselineVisitor = new BenchClient(baseline.url)
   await baselineVisitor.logIn(BENCH_EMAIL, BENCH_PASSWORD)
@@ -214,7 +214,7 @@ async function measureWithOtherAccounts(app: RunningServer, visitor: BenchClient
   if (pid !== undefined) await waitUntilIdle(pid)
   const [after = 0] = await measurePageCpuMs({ visitor, pids })
   reportResult(
-    'the same page, database included, beside a million items of others: processor time to that before',
+    'the same page, database included, with a million items in other accounts: CPU time relative to before',
     `${formatNumber(after / before)} (${formatNumber(after)} to ${formatNumber(before)} ms)`,
     'at most 1.1',
     after / before <= 1.1
@@ -251,7 +251,7 @@ async function measureLogin(app: RunningServer, signedIn: BenchClient): Promise<
   }
   const cost = median(hashes) / median(logins)
   reportResult(
-    "what a login costs, to argon2's own cost",
+    'cost of a login relative to one argon2 hash',
     `${formatNumber(cost)} (${formatNumber(median(logins))} logins to ${formatNumber(median(hashes))} hashes/s)`,
     'at most 1.15',
     cost <= 1.15

@@ -243,7 +243,7 @@ function printCapacity(engine: string, costs: Costs): void {
     WEEKLY_USAGE.logins * costs.login[metric]
   const getShoppersPerCpu = (metric: keyof Cost) =>
     (MAX_CPU_UTILISATION * 3_600_000) / (PEAK_HOUR_SHARE * weekMs(metric))
-  console.log(`\n| ${engine} | CPU ms a shopper and week | shoppers a processor |\n|---|---|---|`)
+  console.log(`\n| ${engine} | CPU ms per shopper and week | shoppers per CPU |\n|---|---|---|`)
   for (const [name, metric] of [
     ['web server', 'webMs'],
     ['database', 'databaseMs']

@@ -69,7 +69,7 @@ async function comparePages(app: RunningServer): Promise<void> {
       connections: 8,
       amount: PAGES
     })
-    if (non2xx + errors > 0) throw new Error('not every page came')
+    if (non2xx + errors > 0) throw new Error('some page requests failed')
     return getCpuMsBetween(before, takeCpuSnapshot(app.pid)) / PAGES
   }
   await measurePageCpuMs(soleOwner)
@@ -80,7 +80,7 @@ async function comparePages(app: RunningServer): Promise<void> {
   }
   const ratio = median(ratios)
   reportResult(
-    `the page of a list that ${MEMBER_COUNT} people use, to that of one person`,
+    `the page of a list that ${MEMBER_COUNT} members use, relative to a list of one user`,
     formatNumber(ratio),
     'at most 1.1',
     ratio <= 1.1
@@ -102,9 +102,9 @@ async function measureStreams(app: RunningServer): Promise<void> {
   const cpuShare = getCpuMsBetween(snapshot, takeCpuSnapshot(app.pid)) / IDLE_MS
   const mb = app.residentMb() - before
   close()
-  reportResult(`${STREAM_COUNT} open streams: memory more`, `${formatNumber(mb)} MB`, 'at most 40 MB', mb <= 40)
+  reportResult(`${STREAM_COUNT} open streams: additional memory`, `${formatNumber(mb)} MB`, 'at most 40 MB', mb <= 40)
   reportResult(
-    `${STREAM_COUNT} open streams while nothing happens: of one processor`,
+    `${STREAM_COUNT} open streams while idle: share of one CPU`,
     `${formatNumber(100 * cpuShare)} %`,
     'under 2 %',
     cpuShare < 0.02

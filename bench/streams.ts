@@ -12,7 +12,7 @@ export async function openLiveUpdateStreams(site: string, cookies: readonly stri
   for (const cookie of cookies) {
     const request = get(`${site}/eventos`, { headers: { cookie, accept: 'text/event-stream' }, agent: false })
     const [stream] = (await once(request, 'response')) as [IncomingMessage]
-    if (stream.statusCode !== 200) throw new Error(`a stream was answered with ${stream.statusCode}`)
+    if (stream.statusCode !== 200) throw new Error(`a stream request returned ${stream.statusCode}`)
     streams.push(stream.resume())
   }
   return () => {

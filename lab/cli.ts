@@ -11,23 +11,23 @@ import { getScenario, scenarios } from './scenarios/index.ts'
 
 const USAGE = `npm run lab -- COMMAND
 
-  list                       the scenarios
-  up NN                      starts scenario NN and waits until its site is ready
-  run NN [--keep]            runs the experiment and writes its report; what it started it takes down again, unless --keep
-                             --times N: how often nothing-lost and 09 repeat each fault; --short: once, those with a figure;
-                             --only TEXT: those whose name holds it; --minutes N: how long soak lasts;
+  list                       list the scenarios
+  up NN                      start scenario NN and wait until its site is ready
+  run NN [--keep]            run the scenario and write its report; stop the hosts that it started, unless --keep
+                             --times N: how often nothing-lost and 09 repeat each fault; --short: run each fault that has a latency target once;
+                             --only TEXT: only faults whose name contains TEXT; --minutes N: how long soak lasts;
                              --enforce-latency: fail the run when a latency target is missed (for quiet machines)
-  down [--data]              takes the lab down; with --data its databases are emptied too
-  report [NN] [--to FOLDER]  draws the report of the last run of NN again; without NN, all runs on one page, or as a
+  down [--data]              stop the lab; with --data, also delete its databases
+  report [NN] [--to FOLDER]  regenerate the report of the last run of NN; without NN, all runs on one page, or as a
                              Markdown page with its plots in a folder
   break FAULT [HOST…] [--for SECONDS] [--in NN]
-                             breaks hosts of the running lab and heals them: ${FAULT_NAMES.join(', ')}
+                             inject a fault into the running lab, then heal it: ${FAULT_NAMES.join(', ')}
 
-  LAB_NET=192.168.1          other addresses, for a second lab or the report's own
-  LAB_ADDRESS=192.168.1.20   this computer's own address, on which phones shall reach the site
+  LAB_NET=192.168.1          network prefix, for a second lab or to match the original report
+  LAB_ADDRESS=192.168.1.20   this computer's IP address at which phones can reach the site
   LAB_PORT, LAB_HTTPS_PORT, LAB_STATS_PORT
-                             other ports on this computer than 8080, 8443 and 9999
-  LAB_TIME_FACTOR=2          more patience on a slow machine`
+                             ports published on this computer (default: 8080, 8443 and 9999)
+  LAB_TIME_FACTOR=2          multiply all timeouts, for a slow machine`
 
 function takeOption(args: string[], name: string): string | undefined {
   const index = args.indexOf(name)
@@ -67,7 +67,7 @@ async function runBreakCommand(args: string[]): Promise<void> {
   const absent = hosts.filter(host => isHost(host) && !lab.hosts.includes(host))
   if (absent.length > 0) throw new Error(`scenario ${lab.scenario} has no ${absent.join(', ')}`)
   console.log(`${fault.name}, for ${seconds} s (Ctrl-C heals at once)`)
-  const interrupt = listenForInterrupt({ first: 'healing', second: 'not healed: `down` and `up` start afresh' })
+  const interrupt = listenForInterrupt({ first: 'healing', second: 'not healed: run `down` and `up` to reset the lab' })
   try {
     await fault.inject(lab)
     await sleep(seconds * 1000, undefined, { signal: interrupt.signal }).catch(() => undefined)
@@ -82,7 +82,7 @@ async function runBreakCommand(args: string[]): Promise<void> {
 }
 
 async function runUpCommand(lab: Lab): Promise<number> {
-  const interrupt = listenForInterrupt({ first: 'taking down what was started', second: 'ending at once' })
+  const interrupt = listenForInterrupt({ first: 'taking down what was started', second: 'exiting immediately' })
   try {
     await lab.up(print, interrupt.signal)
   } catch (error) {

@@ -135,7 +135,7 @@ async function main() {
   if (!existsSync(join(root, 'node_modules/esbuild'))) {
     // An image holds what was built elsewhere.
     if (existsSync(join(dist, 'cli.js'))) return 0
-    console.error('There is no dist/ and no esbuild to make it with. Run `npm install` first.')
+    console.error('dist/ is missing and esbuild is not installed. Run `npm install` first.')
     return 1
   }
   await acquireLock()

@@ -31,7 +31,7 @@ function getAssetName(file) {
 /** The one script that fetches another. Each is a file whole: what both use is in both, or it would be a third to wait for. */
 const isApp = ({ out }) => out === 'app'
 const hashedImportsPlugin = hashedNames => ({
-  name: 'a script that is fetched by its hashed name',
+  name: 'hashed-dynamic-imports',
   setup(build) {
     build.onResolve({ filter: /./ }, ({ kind, path }) =>
       kind === 'dynamic-import'

@@ -35,7 +35,7 @@ async function waitUntilReady(url: string, server: ChildProcess): Promise<void> 
     if (response?.ok) return
     await new Promise(resolve => setTimeout(resolve, 50))
   }
-  throw new Error('the server ended')
+  throw new Error('the server exited')
 }
 
 async function signUp(page: Page, name: string, email: string): Promise<void> {

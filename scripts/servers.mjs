@@ -154,7 +154,7 @@ async function waitUntilConnectable(connect, isDead) {
       await connect()
       return
     } catch (error) {
-      if (isDead()) throw new Error('it ended while it started')
+      if (isDead()) throw new Error('the server exited during start-up')
       if (Date.now() > deadline) throw error
     }
     await new Promise(resolve => setTimeout(resolve, 50))
@@ -355,9 +355,9 @@ async function startServer(name, base, mayDownload) {
   const password = randomBytes(12).toString('hex')
   const binaries = binaryFinders[name]()
   if (binaries) return startNatively[name](folder, binaries, password)
-  if (!mayDownload) throw new Error('not on this machine')
+  if (!mayDownload) throw new Error('not installed')
   if (startInDocker[name] && hasDocker()) return startInDocker[name](folder, password)
-  throw new Error(startInDocker[name] ? 'not installed, and no Docker answers' : 'not installed')
+  throw new Error(startInDocker[name] ? 'not installed, and Docker is unavailable' : 'not installed')
 }
 
 /** What the data of a whole run of the tests need, with room to spare. */

@@ -9,7 +9,7 @@ export default async function* reportSlowest(events) {
     if (type === 'test:complete' && data.nesting === 0 && !isFile) durations.push([data.details.duration_ms, data.name])
   }
   if (durations.length < 2) return
-  yield '\nThe slowest, in seconds:\n'
+  yield '\nSlowest tests, in seconds:\n'
   for (const [ms, name] of durations.sort(([a], [b]) => b - a).slice(0, 12)) {
     yield `${(ms / 1000).toFixed(1).padStart(7)}  ${name}\n`
   }

@@ -145,7 +145,7 @@ export async function buildApp({
     // A URL that cannot be decoded reaches no hook.
     frameworkErrors(_error, request, reply) {
       reply.headers({ ...SECURITY_HEADERS, 'x-served-by': serverState.serverName, 'x-request-id': request.id })
-      logThrottled('400 at the URL', () => request.log.info({ status: 400 }, 'refused at the URL'))
+      logThrottled('400 at the URL', () => request.log.info({ status: 400 }, 'rejected malformed URL'))
       if (isApiUrl(request.url)) sendProblem(badRequestError(), request, reply)
       else sendPlainError(badRequestError(), request, reply)
     }
@@ -174,18 +174,16 @@ export async function buildApp({
   const passwords = createPasswordHasher()
   const accountService = createAccountService(store, passwords, createLoginThrottle(store), config)
   const suggestionService = createSuggestionService(store, error =>
-    logThrottled('not remembered', () => app.log.warn({ err: error }, 'what was bought could not be remembered'))
+    logThrottled('not remembered', () => app.log.warn({ err: error }, 'failed to update suggestions'))
   )
   app.addHook('onClose', () => suggestionService.whenIdle())
   const shopService = createShopService(store, error =>
-    logThrottled('not learned', () => app.log.warn({ err: error }, 'the way through a shop could not be learned'))
+    logThrottled('not learned', () => app.log.warn({ err: error }, 'failed to update shop order'))
   )
   app.addHook('onClose', () => shopService.whenIdle())
   for (const listener of [suggestionService.listen, shopService.listen]) {
     store.changes.listen(listener, error =>
-      logThrottled('listener failed', () =>
-        app.log.error({ err: error }, 'a change was made, and not everybody was told')
-      )
+      logThrottled('listener failed', () => app.log.error({ err: error }, 'change listener failed'))
     )
   }
   const itemService = createItemService(store)
@@ -204,7 +202,7 @@ export async function buildApp({
     maxPerAccount: 2
   })
   const historyService = createHistoryService(store)
-  const tokenService = createTokenService(store, createBackgroundFailureLogger(app, 'the use of a token was not noted'))
+  const tokenService = createTokenService(store, createBackgroundFailureLogger(app, 'failed to record token use'))
   const countWrite = await createWriteCounter(app, config.writeLimit)
 
   const getOpenApiDocument = await registerApi(app, {
@@ -252,7 +250,7 @@ export async function buildApp({
     // Comes before the session is read: on a schema that this release does not know, even that row may be misread.
     pageScope.addHook('onRequest', (request, _reply, done) => {
       if (!serverState.isSchemaCompatible) {
-        request.outage = databaseUnavailableError(new Error('this release cannot serve on the schema'))
+        request.outage = databaseUnavailableError(new Error('database schema is incompatible with this release'))
       }
       done()
     })
@@ -274,7 +272,7 @@ export async function buildApp({
     await registerInvitationRoutes(pageScope, { sharingService })
     await registerGuestRoutes(pageScope, { itemService, sharingService, countWrite })
     registerLanguageRoute(pageScope)
-    const watcher = createListWatcher(store, createBackgroundFailureLogger(app, 'lists were not looked at'))
+    const watcher = createListWatcher(store, createBackgroundFailureLogger(app, 'failed to poll list versions'))
     registerLiveUpdateRoute(pageScope, { serverState, tokenService, watcher })
     registerApiDocsRoute(pageScope, { getOpenApiDocument: getOpenApiDocument, limit: config.apiLimit })
     registerServerInfoRoute(pageScope, { serverState, store })

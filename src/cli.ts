@@ -27,7 +27,7 @@ const program = new Command('carrinho')
 
 program
   .command('serve')
-  .description('the web server')
+  .description('start the web server')
   .action(async () => {
     const config = readConfig()
     const { runWebServer } = await import('./server.ts')
@@ -36,60 +36,60 @@ program
 
 program
   .command('migrate')
-  .description('brings the schema of DB_HOST up to date, and adopts the tables of the lab guide')
-  .option('--after-restore', 'also skips the ids and versions that were issued after the restored backup')
+  .description('migrate the database schema, adopting the tables of the lab guide if present')
+  .option('--after-restore', 'also skip the ids and versions that were issued after the restored backup')
   .action(async (options: { afterRestore?: boolean }) => (await loadCommands()).migrateSchema(options))
 
 program
   .command('backup <file>')
-  .description('writes the embedded database into one new file, also while it is in use')
+  .description('copy the embedded database to a new file; safe while it is in use')
   .action(async (file: string) => (await loadCommands()).backUpDatabase(file))
 
-const user = program.command('user').description('accounts')
+const user = program.command('user').description('manage accounts')
 
 user
   .command('add <email>')
-  .description('creates an account; asks for the password')
+  .description('create an account; prompts for the password')
   .requiredOption('--name <name>', "the account's name")
-  .option('--password-stdin', 'reads the password from standard input')
+  .option('--password-stdin', 'read the password from standard input')
   .action(async (email: string, options: { name: string; passwordStdin?: boolean }) =>
     (await loadCommands()).createUserAccount(email, options.name, await readPassword(options.passwordStdin))
   )
 
 user
   .command('passwd <email>')
-  .description("sets a password and ends that account's sessions")
-  .option('--password-stdin', 'reads the password from standard input')
+  .description("set an account's password and end its sessions")
+  .option('--password-stdin', 'read the password from standard input')
   .action(async (email: string, options: { passwordStdin?: boolean }) =>
     (await loadCommands()).setUserPassword(email, await readPassword(options.passwordStdin))
   )
 
 user
   .command('reset-link <email>')
-  .description('prints a link with which its owner sets a new password, once, within an hour')
+  .description('print a single-use password reset link, valid for an hour')
   .action(async (email: string) => (await loadCommands()).printResetLink(email))
 
-const token = program.command('token').description('personal tokens, with which programs use the API')
+const token = program.command('token').description('manage personal API tokens')
 
 token
   .command('add <email>')
-  .description('makes a token for an account and prints it, alone')
-  .option('--scope <scope>', 'read, or write for both', 'read')
-  .option('--name <name>', 'what its owner knows it by', 'carrinho token add')
-  .option('--days <days>', 'how long it counts; 0: without end', '0')
+  .description('create an API token and print it')
+  .option('--scope <scope>', 'read, or write (includes read)', 'read')
+  .option('--name <name>', 'token name', 'carrinho token add')
+  .option('--days <days>', 'days until it expires (0: never)', '0')
   .action(async (email: string, options: { scope: string; name: string; days: string }) =>
     (await loadCommands()).createApiToken(email, options)
   )
 
 token
   .command('revoke <email>')
-  .description('revokes all tokens of an account')
+  .description('revoke all tokens of an account')
   .action(async (email: string) => (await loadCommands()).revokeApiTokens(email))
 
 program
   .command('healthcheck')
-  .description('exit 0 or 1 by asking the local server; for container health checks')
-  .option('--ready', 'asks whether it is ready, not only alive')
+  .description('check the local server and exit 0 or 1; for container health checks')
+  .option('--ready', 'check readiness instead of liveness')
   .action(async (options: { ready?: boolean }) => {
     const { checkHealth } = await import('./commands/healthcheck.ts')
     await checkHealth(`${readLocalServerUrl()}/health/${options.ready ? 'ready' : 'live'}`)
@@ -97,15 +97,15 @@ program
 
 program
   .command('status')
-  .description('what DB_HOST reaches; exit 1 if unusable')
+  .description('show database and cluster status; exit 1 if the database is unusable')
   .action(async () => (await loadCommands()).showStatus())
 
 /** Reads the first line of standard input, or asks twice on the terminal without echo. */
 async function readPassword(fromStdin = false): Promise<string> {
   if (fromStdin) return (await text(process.stdin)).split(/\r?\n/, 1)[0] ?? ''
-  if (!process.stdin.isTTY) throw new CliError('there is no terminal to ask for the password: use --password-stdin', 2)
+  if (!process.stdin.isTTY) throw new CliError('no terminal to prompt for the password: use --password-stdin', 2)
   const first = await promptHidden('password: ')
-  if (first !== (await promptHidden('again: '))) throw new CliError('the two are not the same', 2)
+  if (first !== (await promptHidden('again: '))) throw new CliError('passwords do not match', 2)
   return first
 }
 

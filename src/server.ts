@@ -55,17 +55,17 @@ export async function createWebServer(config: Config, logStream: DestinationStre
     },
     readOnly(cause, origin) {
       loggingEvents.readOnly(cause, origin)
-      if (serverState.markReadOnly(cause)) log?.error({ cause }, 'the database takes no writes, only reading works')
+      if (serverState.markReadOnly(cause)) log?.error({ cause }, 'database is read-only')
     }
   }
   const store = await openStore(config, events)
   if (isEmbedded) await migrate(store.dialect)
   const files = openFileStore(config.files, {
     onStatusChange(problem, code) {
-      if (problem === undefined) log?.info('the folder of pictures answers again')
-      else log?.error({ problem, code }, 'no pictures: the list goes on without')
+      if (problem === undefined) log?.info('picture storage available again')
+      else log?.error({ problem, code }, 'picture storage unavailable')
     },
-    onCorruptFile: file => log?.error({ file }, 'a picture is not what its name says: it is not shown')
+    onCorruptFile: file => log?.error({ file }, 'picture checksum mismatch, file not served')
   })
   const app = await buildApp({
     config,
@@ -81,30 +81,33 @@ export async function createWebServer(config: Config, logStream: DestinationStre
     }
   })
   log = app.log
-  if (!config.files) app.log.info('no FILES_DIR: the site goes without pictures')
+  if (!config.files) app.log.info('FILES_DIR is not set, pictures are disabled')
   const folderWatch = await watchPictureFolder({
     store,
     files,
     serverState,
     report(result) {
-      if ('error' in result) log?.warn({ err: result.error }, 'the folder of pictures could not be looked at')
-      else if (result.unseen.length > 0) log?.error(result, 'not the folder of pictures that other servers have')
-      else log?.info('the folder of pictures is that of the other servers')
+      if ('error' in result) log?.warn({ err: result.error }, 'failed to check FILES_DIR')
+      else if (result.unseen.length > 0) log?.error(result, 'FILES_DIR is not shared with the other servers')
+      else log?.info('FILES_DIR is shared with the other servers')
     }
   })
 
-  const peers = startPeerRegistry(store, serverState, createBackgroundFailureLogger(app, 'no heartbeat'))
+  const peers = startPeerRegistry(store, serverState, createBackgroundFailureLogger(app, 'failed to write heartbeat'))
   const stopMonitor = startDatabaseMonitor(
     store,
     serverState,
     peers,
     ({ reachable, failure, reason, peerWithDatabase, problem, isWritable }) => {
       if (peerWithDatabase !== undefined)
-        app.log.error({ elsewhere: peerWithDatabase }, 'no database here, another server has one')
-      else if (problem !== undefined) app.log.error({ problem }, 'this release cannot serve on the schema')
-      else if (isWritable) app.log.info('the database takes writes again')
-      else if (reachable) app.log.info({ engine: store.dialect.engine }, 'the database answers')
-      else app.log.error({ failure, reason }, 'the database does not answer')
+        app.log.error(
+          { elsewhere: peerWithDatabase },
+          'database unreachable from this server, but reachable from a peer'
+        )
+      else if (problem !== undefined) app.log.error({ problem }, 'database schema is incompatible with this release')
+      else if (isWritable) app.log.info('database is writable again')
+      else if (reachable) app.log.info({ engine: store.dialect.engine }, 'database reachable')
+      else app.log.error({ failure, reason }, 'database unreachable')
     }
   )
   const stopPruning = startPruning(store, files, (error, pruned) => {
@@ -145,11 +148,11 @@ export async function runWebServer(config: Config): Promise<void> {
     app.log.info({ drainMs: config.drainMs }, 'draining')
     await new Promise(resolve => setTimeout(resolve, config.drainMs))
     setTimeout(() => {
-      app.log.error('requests were still in flight, leaving anyway')
+      app.log.error('shutdown timed out with requests still in flight')
       process.exit(1)
     }, SHUTDOWN_TIMEOUT_MS).unref()
     await close()
-    app.log.info('left in order')
+    app.log.info('shutdown complete')
     process.exit(0)
   }
   let firstSignalAt = Number.NEGATIVE_INFINITY
@@ -161,7 +164,7 @@ export async function runWebServer(config: Config): Promise<void> {
       }
       firstSignalAt = performance.now()
       shutDown().catch(error => {
-        app.log.fatal({ err: error }, 'could not leave in order')
+        app.log.fatal({ err: error }, 'graceful shutdown failed')
         process.exit(1)
       })
     })

@@ -59,7 +59,7 @@ export function findReadAnomalies(
     const timeline = timelines.get(item)
     if (!timeline) {
       // As wrong as one that came back.
-      anomalies.push({ kind: 'back', item, text: `never written, yet there: ${item}` })
+      anomalies.push({ kind: 'back', item, text: `present but never written: ${item}` })
       continue
     }
     const { writes, moments } = timeline
@@ -139,7 +139,7 @@ function classifyAnomaly(
   if (!row) return { kind: 'lost', item, text: `lost: ${item}` }
   if (presentStates.length === 0) {
     const wasRemoved = writes.some(({ what, outcome }) => /remove|clear|undo/.test(what) && outcome === 'ok')
-    return { kind: 'back', item, text: `${wasRemoved ? 'removed' : 'rejected'}, yet there: ${item}` }
+    return { kind: 'back', item, text: `${wasRemoved ? 'removed' : 'rejected'} but still present: ${item}` }
   }
   return { kind: 'altered', item, text: `${describeAltered(row, presentStates, writes)}: ${item}` }
 }
@@ -147,7 +147,7 @@ function classifyAnomaly(
 /** How an item is otherwise than in any of the states in which it may be. */
 function describeAltered(row: ObservedState, states: readonly PresentState[], writes: readonly LogicalWrite[]): string {
   if (row.done !== null && states.every(({ done }) => done !== row.done)) {
-    return row.done ? 'unticked, yet ticked' : 'ticked, yet to buy again'
+    return row.done ? 'ticked but should be unticked' : 'unticked but should be ticked'
   }
   const observed = row.quantity ?? 0
   const expected = new Set(states.map(({ quantity }) => quantity))

@@ -57,7 +57,7 @@ export function checkChangeVersions(
     const listName = owner.split('.', 1)[0] as string
     runLists.add(listName)
     if (changes > 0 && first !== 1) addProblem(`its first change is ${first}`)
-    if (came - went !== items) addProblem(`${came} came, ${went} went, ${items} present`)
+    if (came - went !== items) addProblem(`${came} added, ${went} removed, ${items} present`)
     for (const kind of COUNTED_CHANGE_KINDS) {
       const writes = (writesByList.get(listName) ?? []).filter(write => write.what === kind && !wasNoOp(write))
       const acknowledged = writes.filter(({ outcome }) => outcome === 'ok').length

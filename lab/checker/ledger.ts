@@ -58,7 +58,7 @@ export function checkLedger(history: readonly RequestRecord[]): LedgerVerdict {
         ledger.present += 1
       if (finalStates.length > 0) continue
       ledger.altered += 1
-      violations.push(`no order of its writes explains their answers: ${item}`)
+      violations.push(`no order of its writes explains their responses: ${item}`)
     }
   }
   for (const [list, final] of finalReads) {
@@ -73,11 +73,11 @@ export function checkLedger(history: readonly RequestRecord[]): LedgerVerdict {
   if (ledger.acknowledged === 0) inconclusiveReasons.push('no write was acknowledged')
   if (unreadLists.size > 0) inconclusiveReasons.push(`no final list of ${[...unreadLists].sort().join(', ')}`)
   if (ledger.acknowledged > 0 && ledger.present === 0)
-    inconclusiveReasons.push('no acknowledged item was left to be looked for')
+    inconclusiveReasons.push('no acknowledged item remained to be checked')
   if (inconclusiveReasons.length > 0) return { ledger, verdict: 'nothing proved', evidence: inconclusiveReasons }
   return {
     ledger,
     verdict: 'good',
-    evidence: [`${ledger.acknowledged} acknowledged, ${ledger.present} to be there and there`]
+    evidence: [`${ledger.acknowledged} acknowledged, ${ledger.present} expected and present`]
   }
 }

@@ -9,6 +9,6 @@ export function fitSlope(points: readonly Point[]): number {
   const meanX = mean(points.map(point => point.x))
   const meanY = mean(points.map(point => point.y))
   const sumOfSquares = points.reduce((sum, { x }) => sum + (x - meanX) ** 2, 0)
-  if (!(sumOfSquares > 0)) throw new Error('a slope needs points at two different places')
+  if (!(sumOfSquares > 0)) throw new Error('a slope needs at least two distinct x values')
   return points.reduce((sum, { x, y }) => sum + (x - meanX) * (y - meanY), 0) / sumOfSquares
 }

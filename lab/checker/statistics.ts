@@ -70,7 +70,7 @@ export function describeWrites(history: readonly RequestRecord[]): string {
     ([what, writes]) => `${writes.length} ${what}`
   )
   const offlineCount = history.filter(request => request.noted).length
-  return `${counts.join(', ') || 'nothing'}${offlineCount > 0 ? ` (${offlineCount} of them done without a signal)` : ''}`
+  return `${counts.join(', ') || 'nothing'}${offlineCount > 0 ? ` (${offlineCount} of them offline)` : ''}`
 }
 
 /** Writes of which at least one attempt got no answer that tells whether it was done. */
@@ -107,7 +107,7 @@ export function countListsWithSpreadWrites(
 
 /** The middle of the values; of an even number, the mean of the two in the middle. */
 export function median(values: readonly number[]): number {
-  if (values.length === 0) throw new Error('median of nothing')
+  if (values.length === 0) throw new Error('median of an empty array')
   const sorted = values.toSorted((a, b) => a - b)
   const middle = Math.floor(sorted.length / 2)
   const upper = sorted[middle] as number
@@ -118,6 +118,6 @@ export function median(values: readonly number[]): number {
 export function quantile(values: readonly number[], fraction: number): number {
   const sorted = values.toSorted((a, b) => a - b)
   const found = sorted[Math.max(0, Math.ceil(fraction * sorted.length) - 1)]
-  if (found === undefined) throw new Error('quantile of nothing')
+  if (found === undefined) throw new Error('quantile of an empty array')
   return found
 }

@@ -19,7 +19,7 @@ export const crashHaproxy = (...hosts: [Host, ...Host[]]): Fault => {
     describeEffect: async lab => {
       const newPids = await Promise.all(hosts.map(host => readHaproxyPid(lab, host)))
       return hosts.every((host, index) => newPids[index] !== '' && newPids[index] !== crashedPids.get(host))
-        ? `started again by itself: process ${hosts.map((host, index) => `${crashedPids.get(host)} and then ${newPids[index]}`).join(', ')}`
+        ? `restarted automatically: process ${hosts.map((host, index) => `${crashedPids.get(host)} and then ${newPids[index]}`).join(', ')}`
         : undefined
     }
   }

@@ -107,7 +107,7 @@ export const exhaustConnections = (...hosts: [Host, ...Host[]]): Fault => {
     isHealed: lab => areHostsHealthy(lab, hosts),
     describeEffect: async () =>
       refusedCounts.length > 0 && refusedCounts.every(count => count > 0)
-        ? `connections refused for want of a place: ${refusedCounts.join(', ')}`
+        ? `connections refused because no slot was free: ${refusedCounts.join(', ')}`
         : undefined
   }
 }

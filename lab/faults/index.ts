@@ -85,7 +85,7 @@ export const FAULT_NAMES = Object.keys(FAULT_DEFINITIONS)
 /** @throws an Error that says what is possible */
 export function parseFault(name: string, hosts: string[]): Fault {
   const definition = Object.hasOwn(FAULT_DEFINITIONS, name) ? FAULT_DEFINITIONS[name] : undefined
-  if (!definition) throw new Error(`no fault "${name}"; there are ${FAULT_NAMES.join(', ')}`)
+  if (!definition) throw new Error(`unknown fault "${name}"; expected one of ${FAULT_NAMES.join(', ')}`)
   const validHosts = hosts.filter(isHost)
   const hasValidHostCount = { none: hosts.length === 0, one: validHosts.length === 1, some: validHosts.length > 0 }[
     definition.hosts
@@ -95,6 +95,6 @@ export function parseFault(name: string, hosts: string[]): Fault {
     throw new Error(`${name} takes ${expected[definition.hosts]}`)
   }
   const unsupportedHost = validHosts.find(host => definition.hostPattern?.test(host) === false)
-  if (unsupportedHost) throw new Error(`${name} is not for ${unsupportedHost}`)
+  if (unsupportedHost) throw new Error(`${name} does not apply to ${unsupportedHost}`)
   return definition.create(...(validHosts as [Host, ...Host[]]))
 }

@@ -33,7 +33,7 @@ export const cutOffFromDatabase: FaultFactory = (...hosts) => {
         hosts.map(host => runDocker(['logs', '--since', since.toISOString(), lab.container(host)]))
       )
       return logs.every(log => /database does not answer|no database here/.test(log))
-        ? `${hosts.join(' and ')} said so`
+        ? `${hosts.join(' and ')} logged the loss`
         : undefined
     }
   }

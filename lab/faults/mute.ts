@@ -31,6 +31,6 @@ export const dropPacketsToPeers = (host: Host): Fault => {
     },
     isHealed: lab => areHostsHealthy(lab, [host]),
     describeEffect: async () =>
-      unacknowledgedBytes > 0 ? `${unacknowledgedBytes} bytes sent and unheard as it was healed` : undefined
+      unacknowledgedBytes > 0 ? `${unacknowledgedBytes} bytes were unacknowledged when it was healed` : undefined
   }
 }

@@ -38,7 +38,7 @@ function createRollout(name: string, serverFirst: boolean, hosts: readonly Host[
       const [first] = hosts as [Host]
       if (serverFirst) {
         await lab.recreate({ WEB_IMAGE: NEXT_RELEASE_IMAGE }, first)
-        await pollUntil(`${first} to say what it waits for`, STATE_TIMEOUT_MS, async () =>
+        await pollUntil(`${first} to report the pending migration`, STATE_TIMEOUT_MS, async () =>
           (await readReadiness(lab, first)).includes('9001-next-mark: run carrinho migrate')
         )
       }
@@ -53,7 +53,8 @@ function createRollout(name: string, serverFirst: boolean, hosts: readonly Host[
       })
       await lab.reconfigure({ WEB_IMAGE: NEXT_RELEASE_IMAGE }, hosts.slice(1))
       const contracted = await migrate(lab)
-      if (!/^applied 9002-no-next-mark/m.test(contracted)) throw new Error(`migrate took nothing away: ${contracted}`)
+      if (!/^applied 9002-no-next-mark/m.test(contracted))
+        throw new Error(`migrate did not contract the schema: ${contracted}`)
       evidence = `servers of ${releases} side by side; 9002-no-next-mark held back, and applied when the old ones had ended`
     },
 

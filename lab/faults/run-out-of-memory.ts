@@ -17,6 +17,6 @@ export const runOutOfMemory = (...hosts: [Host, ...Host[]]): Fault => {
     heal: async () => undefined,
     isHealed: lab => areHostsHealthy(lab, hosts),
     describeEffect: async () =>
-      killedProcesses.length > 0 ? `it was ${killedProcesses.map(text => text.trim()).join('; ')}` : undefined
+      killedProcesses.length > 0 ? `killed ${killedProcesses.map(text => text.trim()).join('; ')}` : undefined
   }
 }

@@ -40,9 +40,7 @@ export const throttleCpu = (...hosts: [Host, ...Host[]]): Fault => {
           async (host, index) => (await countThrottledPeriods(lab, host)) - (before[index] ?? Number.POSITIVE_INFINITY)
         )
       )
-      return throttledPeriods.every(count => count > 0)
-        ? `made to wait ${throttledPeriods.join(', ')} times`
-        : undefined
+      return throttledPeriods.every(count => count > 0) ? `throttled ${throttledPeriods.join(', ')} times` : undefined
     }
   }
 }

@@ -31,13 +31,13 @@ export async function readGaleraConflicts(
     const output = await lab.exec(node, ['mariadb', '-N', '-B', '-e', "show global status like 'wsrep_local_%'"])
     for (const [name, variable] of Object.entries(STATUS_VARIABLES) as [keyof typeof STATUS_VARIABLES, string][]) {
       const value = new RegExp(`^${variable}\\s+(\\d+)$`, 'm').exec(output)?.[1]
-      if (value === undefined) throw new Error(`${node} does not tell ${variable}`)
+      if (value === undefined) throw new Error(`${node} does not report ${variable}`)
       sums[name] += Number(value)
     }
   }
   for (const web of webServers) {
     const { status, body } = await lab.get('/metrics', { host: `${lab.address(web)}:5000`, accept: 'text/plain' })
-    if (status !== 200) throw new Error(`${web} does not tell its metrics: ${status}`)
+    if (status !== 200) throw new Error(`${web} returned no metrics: status ${status}`)
     for (const [cause, count] of sumMetricByLabel(body, 'carrinho_database_retries_total', 'cause'))
       sums.retries[cause] = (sums.retries[cause] ?? 0) + count
   }

@@ -12,7 +12,7 @@ export class MachineStallMonitor {
 
   constructor(lab: Lab) {
     this.#child = lab.spawnOnHost('client', ['node', '/lab/workload/machine.ts'])
-    if (!this.#child.stdout) throw new Error('the watch on the machine has no output')
+    if (!this.#child.stdout) throw new Error('the machine stall monitor has no stdout')
     createInterface({ input: this.#child.stdout }).on('line', text => {
       const stall = parseStall(text)
       if (stall) this.#stalls.push(stall)

@@ -65,7 +65,7 @@ export async function waitForPgpoolHeartbeats(context: ScenarioContext): Promise
   let readyHosts: Host[] = []
   await orUndefined(
     context.waitFor(
-      'each pgpool hears the others',
+      'each pgpool receives heartbeats',
       STATE_TIMEOUT_MS,
       async () => {
         readyHosts = []

@@ -176,7 +176,7 @@ function startWorker(
       child.stdin?.end()
       const code = await awaitWithTimeout(WORKLOAD_END_TIMEOUT_MS, ended)
       if (code === undefined) child.kill('SIGKILL')
-      if (code !== 0) throw new Error(`files through ${host}: ${stderr.trim().slice(-500) || (code ?? 'too slow')}`)
+      if (code !== 0) throw new Error(`files through ${host}: ${stderr.trim().slice(-500) || (code ?? 'timed out')}`)
     }
   }
 }

@@ -46,8 +46,8 @@ const renderChecks = (result: RunResult) =>
     .join('\n')}</tbody></table>`
 
 function describeVerdict({ passed, claims }: RunResult): string {
-  if (!passed) return 'a claim fails'
-  return claims.every(({ holds }) => holds) ? 'every claim holds' : 'passed, with missed latency targets'
+  if (!passed) return 'a check failed'
+  return claims.every(({ holds }) => holds) ? 'all checks passed' : 'passed, with missed latency targets'
 }
 
 const summariseValues = (values: number[]) =>
@@ -62,9 +62,9 @@ export function renderRunReport(result: RunResult, timeline: string): string {
 <p class="fine">${escapeXml(result.source)} · ${escapeXml(result.startedAt)} · ${result.seconds} s ·
 <strong class="${result.passed ? 'yes' : 'no'}">${describeVerdict(result)}</strong></p>
 ${(result.tables ?? []).map(({ title, note, head, rows }) => `<h2>${escapeXml(title)}</h2>\n${renderTable(head, rows)}\n<p class="fine">${escapeXml(note)}</p>`).join('\n')}
-<h2>What it claims</h2>
+<h2>Checks</h2>
 ${renderChecks(result)}
-<h2>What a probe saw</h2>
+<h2>Probe timeline</h2>
 ${timeline}
 ${
   result.faults.length > 0

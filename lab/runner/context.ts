@@ -229,7 +229,7 @@ export class ScenarioContext {
       ...options
     }
     this.progress(
-      `workload: ${workloadOptions.customers} customers${workloadOptions.perList > 1 ? `, ${workloadOptions.perList} on each list` : ''}, and a look at a list each ${workloadOptions.probeEveryMs} ms, through ${workloadOptions.site}`
+      `workload: ${workloadOptions.customers} customers${workloadOptions.perList > 1 ? `, ${workloadOptions.perList} on each list` : ''}, and a probe every ${workloadOptions.probeEveryMs} ms, through ${workloadOptions.site}`
     )
     const end = await startWorkloadProcess(this.lab, workloadOptions, join(this.dir, 'history.jsonl'), record => {
       if ('heard' in record) this.liveUpdates.push(record)
@@ -325,8 +325,8 @@ export class ScenarioContext {
     const observedUntil = Date.now()
     if (fault.describeEffect) {
       const effect = await fault.describeEffect(this.lab)
-      if (options.mayHaveNoEffect) this.observe(`${fault.name}: ${effect ?? 'it met nobody'}`)
-      else this.check(`${fault.name}: it struck`, effect !== undefined, effect ?? 'nothing that shows it')
+      if (options.mayHaveNoEffect) this.observe(`${fault.name}: ${effect ?? 'no observable effect'}`)
+      else this.check(`${fault.name}: the fault took effect`, effect !== undefined, effect ?? 'no observable effect')
     }
     const gap = findLongestGap(this.history, startedAt, observedUntil)
     const databaseGap = findLongestGap(this.history, startedAt, observedUntil, hasDatabaseNode)

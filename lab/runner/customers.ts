@@ -42,12 +42,11 @@ export async function startWorkloadProcess(
     if (code === undefined) child.kill('SIGKILL')
     else await linesRead
     await new Promise<void>(resolve => historyFile.end(() => resolve()))
-    if (code !== 0)
-      throw new Error(`the workload did not end well (${code ?? 'too slow'}): ${stderr.trim().slice(-500)}`)
+    if (code !== 0) throw new Error(`the workload failed (${code ?? 'timed out'}): ${stderr.trim().slice(-500)}`)
   }
   if ((await awaitWithTimeout(CUSTOMERS_READY_TIMEOUT_MS, Promise.race([ready, ended]))) === 'ready') return end
   await end().catch(() => undefined)
-  throw new Error(`the customers could not sign in: ${stderr.trim().slice(-500) || 'no answer in time'}`)
+  throw new Error(`the customers could not sign in: ${stderr.trim().slice(-500) || 'timed out'}`)
 }
 
 /** Undefined for what was cut off in the middle, because the client's machine went away: the workload's end says so. */

@@ -57,8 +57,7 @@ export function runDocker(args: string[], options: CommandOptions = {}): Promise
     child.on('close', code => {
       cleanUp()
       if (code === 0) resolve(options.withStderr ? stdout + stderr : stdout)
-      else
-        reject(new CommandError(`docker ${args.join(' ')}${code === null ? ' (took too long)' : ''}`, stderr + stdout))
+      else reject(new CommandError(`docker ${args.join(' ')}${code === null ? ' (timed out)' : ''}`, stderr + stdout))
     })
   })
 }

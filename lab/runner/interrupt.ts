@@ -15,7 +15,7 @@ export function listenForInterrupt(messages: { first: string; second: string }):
   const onSignal = () => {
     if (!controller.signal.aborted) {
       firstSignalAt = performance.now()
-      console.error(`\n${messages.first} (again to end at once)`)
+      console.error(`\n${messages.first} (press Ctrl-C again to exit immediately)`)
       controller.abort()
     } else if (performance.now() - firstSignalAt > DUPLICATE_SIGNAL_WINDOW_MS) {
       console.error(`\n${messages.second}`)

@@ -153,7 +153,8 @@ export class Lab {
       last = text
       await sleep(1_000)
     }
-    for (const host of this.hosts) if (!healthy.has(host)) report(`${host} said last: ${await this.#readLogTail(host)}`)
+    for (const host of this.hosts)
+      if (!healthy.has(host)) report(`${host} last logged: ${await this.#readLogTail(host)}`)
     throw new Error(
       `not ready within ${SITE_READY_TIMEOUT_MS / 1000} s: waiting for ${last}. See: docker logs ${this.project}-HOST-1`
     )
@@ -248,7 +249,7 @@ export class Lab {
     if (!this.hosts.includes('door')) return
     for (const { variable, port, address } of getPublishedEndpoints().ports) {
       const problem = await findListenError(port, address)
-      if (problem === 'EADDRNOTAVAIL') throw new Error(`LAB_ADDRESS: ${address} is no address of this computer`)
+      if (problem === 'EADDRNOTAVAIL') throw new Error(`LAB_ADDRESS: ${address} is not an address of this computer`)
       if (problem === undefined) continue
       throw new Error(
         `port ${port} of this computer is already in use. Free it, or choose another: ${variable}=${port + 1}`

@@ -29,7 +29,7 @@ export const getLanAddresses = (): string[] =>
 export function getHttpsInstructions(scenario: string, env: NodeJS.ProcessEnv = process.env): string[] {
   const { site, https } = getPublishedEndpoints(env)
   return [
-    `by HTTPS: ${https}, on devices that trust the lab's own authority: ${site}/lab.crt`,
+    `by HTTPS: ${https}, on devices that trust the lab's certificate authority: ${site}/lab.crt`,
     '  Android: open that; Settings > Security > Encryption & credentials > Install a certificate > CA certificate',
     '  iPhone: open that in Safari; Settings > Profile Downloaded > Install; General > About > Certificate Trust Settings',
     ...(env.LAB_ADDRESS

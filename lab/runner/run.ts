@@ -19,7 +19,7 @@ export async function runScenario(scenario: Scenario, keep: boolean, settings: R
   const lab = new Lab(scenario.number)
   const interrupt = listenForInterrupt({
     first: 'interrupted: healing and cleaning up',
-    second: 'ending at once: containers may be left broken; `down` and `up` start afresh'
+    second: 'exiting immediately: containers may be left broken; run `down` and `up` to reset the lab'
   })
 
   console.log(`\nScenario ${scenario.number}: ${scenario.title}\n${scenario.source}\n`)
@@ -35,13 +35,13 @@ export async function runScenario(scenario: Scenario, keep: boolean, settings: R
   }
   await context.cleanUp(wasUp || keep)
   if (interrupt.signal.aborted) {
-    console.log('\ninterrupted: healed; no report, because half a run proves nothing')
+    console.log('\ninterrupted: healed; no report, because the run is incomplete')
     if (!wasUp && !keep) await lab.down()
     return 'failed'
   }
   if (runError) {
     const text = runError instanceof Error ? runError.message : String(runError)
-    context.check('the experiment ran to its end', false, text)
+    context.check('the scenario ran to completion', false, text)
     checkGuaranteesAfterAbort(context)
   }
   const result = writeReport({
@@ -64,7 +64,7 @@ export async function runScenario(scenario: Scenario, keep: boolean, settings: R
     // The lab goes, and what its hosts said with it: of a failure that comes once in fifty runs this is all there will be.
     const log = await lab.logs().catch(error => `no logs: ${error instanceof Error ? error.message : error}`)
     writeFileSync(join(context.dir, HOSTS_LOG_FILE), log)
-    context.progress(`what the hosts said: lab/reports/${scenario.number}/${HOSTS_LOG_FILE}`)
+    context.progress(`host logs: lab/reports/${scenario.number}/${HOSTS_LOG_FILE}`)
   }
   if (!wasUp && !keep) {
     context.progress('taking the lab down (data kept)')
@@ -74,7 +74,7 @@ export async function runScenario(scenario: Scenario, keep: boolean, settings: R
   const passedCount = result.claims.filter(check => check.holds).length
   const missedTargetCount = result.claims.filter(check => check.kind === 'latency' && !check.holds).length
   console.log(
-    `\n${result.passed ? 'PASSED' : 'FAILED'}: ${passedCount} of ${result.claims.length} claims hold, in ${result.seconds} s. ` +
+    `\n${result.passed ? 'PASSED' : 'FAILED'}: ${passedCount} of ${result.claims.length} checks passed, in ${result.seconds} s. ` +
       (missedTargetCount > 0 ? `Latency targets missed: ${missedTargetCount}. ` : '') +
       `Report: lab/reports/${scenario.number}/report.html\n`
   )

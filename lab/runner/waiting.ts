@@ -10,7 +10,7 @@ export async function pollUntil(
   const startedAt = Date.now()
   while (!(await condition())) {
     if (Date.now() - startedAt > timeoutMs)
-      throw new Error(`${description}: not within ${Math.round(timeoutMs / 1000)} s`)
+      throw new Error(`${description}: timed out after ${Math.round(timeoutMs / 1000)} s`)
     await sleep(intervalMs)
   }
   return Date.now() - startedAt

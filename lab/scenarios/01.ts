@@ -14,7 +14,7 @@ export const scenario: Scenario = {
       `client → haproxy01 (${lab.address('haproxy01')}) → web01|02 → mariadb01 (${lab.address('mariadb01')})`
     )
 
-    context.predict('Round robin: the web servers answer by turns, one request each')
+    context.predict('Round robin: the web servers respond in turn, one request each')
     const stopCapture = await context.capture('haproxy01', 'request', `tcp and (port 80 or port 5000) and greater 100`)
     let responses: { status: number; server: string }[] = []
     let names: string[] = []
@@ -28,7 +28,7 @@ export const scenario: Scenario = {
     }
     const packets = await stopCapture()
     context.check(
-      'answers alternate between web01 and web02, one by one',
+      'responses alternate between web01 and web02, one by one',
       isAlternating &&
         new Set(names).size === 2 &&
         responses.length === REQUESTS &&
@@ -57,24 +57,24 @@ export const scenario: Scenario = {
       new RegExp(`${escapeDots(balancer)}\\.80 > ${escapeDots(client)}\\.\\d+: .*200 OK`)
     )
     context.check(
-      'the capture on haproxy01 shows the request twice: from the client, and passed on to a web server; and the answer on its way back',
+      'the capture on haproxy01 shows the request twice: from the client, and forwarded to a web server; and the response on its way back',
       [clientRequest, forwardedRequest, serverResponse, forwardedResponse].every(index => index >= 0),
       `packets ${[clientRequest, forwardedRequest, serverResponse, forwardedResponse].map(index => index + 1).join(', ')} of ${packets.length} in request.pcap`
     )
 
     await context.startWorkload()
     await context.pause(3_000)
-    context.predict('haproxy01 is the only way in: nobody gets an answer until it is back')
+    context.predict('haproxy01 is the only way in: no request succeeds until it is back')
     const withoutBalancer = await context.runFault(killHosts('haproxy01'), {
       explanation:
         'No other host takes its address: the outage lasts until haproxy01 has been switched on and HAProxy runs again'
     })
     checkTotalOutage(context, withoutBalancer)
-    context.predict('mariadb01 is the only database: the web servers answer, but with an apology instead of a list')
+    context.predict('mariadb01 is the only database: the web servers respond, but with an error page instead of a list')
     const withoutDatabase = await context.runFault(killHosts('mariadb01'), {
       holdMs: 8_000,
       explanation:
-        'The web servers are well and answer, but no other host has the data: the outage lasts until mariadb01 has started and recovered, and they are connected to it again'
+        'The web servers are healthy and respond, but no other host has the data: the outage lasts until mariadb01 has started and recovered, and they are connected to it again'
     })
     checkTotalOutage(context, withoutDatabase)
     await context.stopWorkload()

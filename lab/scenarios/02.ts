@@ -57,9 +57,9 @@ async function measureFailovers(
     })
     faults.push(fault)
     const gap = findLongestGap(context.history, context.startedAt + fault.atMs, context.startedAt + fault.healingMs)
-    if (!gap) throw new Error('no probe was answered')
+    if (!gap) throw new Error('no probe succeeded')
     outages.push(gap.ms)
-    context.observe(`${settings}, ${count} of ${REPETITIONS}: ${gap.ms} ms without an answer`)
+    context.observe(`${settings}, ${count} of ${REPETITIONS}: ${gap.ms} ms without a response`)
     if (!options.expectsFailback) continue
     if (!backAt) break
     failbacks.push(Math.round(backAt - context.startedAt - fault.healingMs))
@@ -93,7 +93,7 @@ export const scenario: Scenario = {
     const { outages: reportOutages, failbacks } = await measureFailovers(context, "the report's settings", {
       holdMs: 5_000,
       expectsFailback: true,
-      why: 'haproxy02 hears 91 and discards it, as lower than its own 100, and goes on waiting: for 3 adverts and its skew of (256 - 100) / 256 s, about 3.6 s, since the last 101. And 101 goes on until the check, once a second, has failed'
+      why: 'haproxy02 receives 91 and discards it, as lower than its own 100, and goes on waiting: for 3 adverts and its skew of (256 - 100) / 256 s, about 3.6 s, since the last 101. And 101 goes on until the check, once a second, has failed'
     })
     await context.pause(2_000)
     const adverts = parseVrrpAdverts(await stopCapture())

@@ -52,18 +52,18 @@ export const scenario: Scenario = {
       (request, index) => index > 0 && request.node !== responses[index - 1]?.node
     ).length
     context.check(
-      "one login's queries are answered by both nodes in turn",
+      "one login's queries are served by both nodes in turn",
       shares.every(share => share >= MIN_NODE_SHARE) && switches > 5,
-      `${responses.length} answers to ${customer}: mariadb01 ${Math.round((shares[0] ?? 0) * 100)} %, mariadb02 ${Math.round((shares[1] ?? 0) * 100)} %, ${switches} changes from one to the other`
+      `${responses.length} responses to ${customer}: mariadb01 ${Math.round((shares[0] ?? 0) * 100)} %, mariadb02 ${Math.round((shares[1] ?? 0) * 100)} %, ${switches} changes from one to the other`
     )
 
-    context.predict('haproxy03 is the only way to the database: both nodes are well, and nobody reaches them')
+    context.predict('haproxy03 is the only way to the database: both nodes are healthy but unreachable')
     let healthyNodes = 0
     const fault = await context.runFault(killHosts('haproxy03'), {
       duringFault: async () => {
         for (const node of ['mariadb01', 'mariadb02'] as const) {
           const isHealthy = () => lab.isHealthy(node)
-          const waitedMs = await orUndefined(context.waitFor(`${node} is well`, STATE_TIMEOUT_MS, isHealthy))
+          const waitedMs = await orUndefined(context.waitFor(`${node} is healthy`, STATE_TIMEOUT_MS, isHealthy))
           if (waitedMs !== undefined) healthyNodes += 1
         }
       },

@@ -44,7 +44,7 @@ export const scenario: Scenario = {
     const firstKill = await killAndCheck(
       webBalancer,
       `${webBalancer} holds the web address. Its adverts stop; after 3 × 0.12 s and the skew the other one takes over`,
-      'The address moved 0.44 s at most after the last advert. TCP repeats what got no answer after 0.2 s and 0.6 s; the second time the new holder resets it, and the browser sends the request again: about 0.65 s',
+      'The address moved 0.44 s at most after the last advert. TCP retransmits after 0.2 s and 0.6 s; the second time the new holder resets it, and the browser sends the request again: about 0.65 s',
       'in flight'
     )
     const newHolder = await context.waitForAddressHolder(lab.webVirtualAddress, ['haproxy01', 'haproxy02'])
@@ -64,7 +64,7 @@ export const scenario: Scenario = {
     await killAndCheck(
       databaseBalancer,
       `${databaseBalancer} carries every database connection. All break at once; pools connect again where the address is`,
-      'The address moves as the web address does. Statements under way hang until the new holder resets them, and run again under their keys; a new connection that is not there after 250 ms is asked for a second time'
+      'The address moves as the web address does. Statements in flight hang until the new holder resets them, and are retried with their idempotency keys; a connection attempt that takes over 250 ms gets a second attempt'
     )
     const otherDatabaseBalancer: Host = databaseBalancer === 'haproxy03' ? 'haproxy04' : 'haproxy03'
     await killAndCheck(
@@ -75,8 +75,8 @@ export const scenario: Scenario = {
 
     await killAndCheck(
       'web01',
-      'Requests in flight on web01 are repeated on web02 by HAProxy: every write carries a key',
-      'What was in flight got no answer and went to web02 at once. A new connection to the dead address costs timeout connect, 300 ms, until two checks in a row have failed and web01 is given up'
+      'Requests in flight on web01 are retried on web02 by HAProxy: every write has an idempotency key',
+      'Requests in flight got no response and went to web02 at once. A new connection to the dead address costs timeout connect, 300 ms, until two checks in a row have failed and web01 is marked as down'
     )
     await killAndCheck(
       'web02',
@@ -85,7 +85,7 @@ export const scenario: Scenario = {
     )
 
     context.predict(
-      'The report stops only the HAProxy service. Keepalived is told within 50 ms and resigns with priority 0'
+      'The report stops only the HAProxy service. Keepalived is notified within 50 ms and resigns with priority 0'
     )
     const holder = await context.waitForAddressHolder(lab.webVirtualAddress, ['haproxy01', 'haproxy02'])
     const stopped = await context.runFault(stopHaproxy(holder), {

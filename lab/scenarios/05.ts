@@ -30,7 +30,7 @@ export const scenario: Scenario = {
   async run(context) {
     const { lab } = context
     context.explain(
-      'A node that leaves in order says so, and the rest counts anew. A crash is silence: the rest must be more than half'
+      'A node that stops gracefully announces it, and quorum is recalculated without it. After a crash, the remaining nodes must hold more than half of the votes'
     )
     const arbitratorStop = stopHosts('arbitrator')
     context.addCleanup('arbitrator', () => arbitratorStop.heal(lab))
@@ -39,12 +39,12 @@ export const scenario: Scenario = {
     await context.startWorkload()
     await context.pause(3_000)
 
-    context.predict('Two nodes, no arbitrator. mariadb02 is stopped in order: mariadb01 goes on alone')
+    context.predict('Two nodes, no arbitrator. mariadb02 is stopped gracefully: mariadb01 goes on alone')
     const gracefulStop = await context.runFault(stopHosts('mariadb02'), {
       variant: 'no arbitrator',
       holdUntilServed: true,
       explanation:
-        'mariadb02 took its leave, so mariadb01 is one of one. Its agent had said so a second before the server ended, so that HAProxy had moved its sessions; on its return the group forms anew, and causal reads wait for that'
+        'mariadb02 left the cluster, so mariadb01 has one vote of one. Its agent had announced that a second before the server ended, so that HAProxy had moved its sessions; on its return the group re-forms, and causal reads wait for that'
     })
     checkFaultSurvived(context, gracefulStop, { withinMs: SURVIVED_WITHIN_MS })
 
@@ -68,7 +68,7 @@ export const scenario: Scenario = {
         )
         accepts = await acceptsConnections(context, 'haproxy03', 'mariadb01')
         await orUndefined(
-          context.waitFor('haproxy03 has given mariadb01 up', STATE_TIMEOUT_MS, async () => {
+          context.waitFor('haproxy03 has marked mariadb01 as down', STATE_TIMEOUT_MS, async () => {
             status = await readServerStatus(context, 'haproxy03', 'mariadb01')
             return status.startsWith('DOWN')
           })
@@ -83,7 +83,7 @@ export const scenario: Scenario = {
       `mariadb01: wsrep_cluster_status ${survivorState.wsrep_cluster_status}`
     )
     context.check(
-      'the report’s TCP check would take that node for healthy; the agent’s word does not',
+      'the report’s TCP check would consider that node healthy; the agent check does not',
       accepts && status.startsWith('DOWN'),
       `mariadb01 ${accepts ? 'accepts' : 'does not accept'} connections from haproxy03, whose statistics call it ${status}`
     )
@@ -99,18 +99,18 @@ export const scenario: Scenario = {
     context.check(
       'the cluster is whole again by itself when the node returns',
       states.every(state => state.wsrep_cluster_status === 'Primary' && state.wsrep_cluster_size === '2'),
-      `${states.map(state => `${state.wsrep_cluster_status} of ${state.wsrep_cluster_size}`).join(' and ')}, ${crash.healedMs - crash.healingMs} ms after the node was switched on; nobody typed anything`
+      `${states.map(state => `${state.wsrep_cluster_status} of ${state.wsrep_cluster_size}`).join(' and ')}, ${crash.healedMs - crash.healingMs} ms after the node was switched on; no manual steps`
     )
 
     context.explain('Now with the arbitrator: it stores nothing and only votes')
     await context.heal(arbitratorStop)
     await waitForClusterSize(context, 3)
-    context.predict('The stop in order is as before')
+    context.predict('A graceful stop behaves as before')
     const stopWithArbitrator = await context.runFault(stopHosts('mariadb02'), {
       variant: 'with arbitrator',
       holdUntilServed: true,
       explanation:
-        'As before: who leaves in order is subtracted, and nobody’s vote is needed. The pause comes at its return, when the group forms anew'
+        'As before: a node that stops gracefully is subtracted, and no vote is needed. The pause comes at its return, when the group re-forms'
     })
     checkFaultSurvived(context, stopWithArbitrator, { withinMs: SURVIVED_WITHIN_MS })
     await waitForClusterSize(context, 3)

@@ -45,7 +45,7 @@ async function checkAlgorithmShares(
   await context.reconfigure({ BALANCE: algorithm, WEIGHT1, WEIGHT2, WEIGHT3 }, ['haproxy01'])
   const responses = await sendRequests(context, REQUESTS)
   const verdict = checkRequestShares(countServers(responses), { web01: shares[0], web02: shares[1], web03: shares[2] })
-  const expected = shares === weights ? 'as configured' : 'evenly while one request comes after the other'
+  const expected = shares === weights ? 'as configured' : 'evenly when requests are sequential'
   context.check(`${algorithm} with weights ${weights.join(' : ')} shares ${expected}`, verdict.holds, verdict.evidence)
 }
 
@@ -97,10 +97,10 @@ export const scenario: Scenario = {
     await checkAlgorithmShares(context, 'leastconn', [1, 1, 1])
     await checkAlgorithmShares(context, 'leastconn', [3, 2, 1], [1, 1, 1])
     context.explain(
-      'leastconn weighs the connections that a server has at the moment, and nothing weighs nothing: its weights tell when requests overlap'
+      'leastconn weighs the connections that a server has at the moment, so its weights only matter when requests overlap'
     )
 
-    context.predict('source: an address always meets the same server; many addresses meet them all')
+    context.predict('source: an IP address always reaches the same server; many addresses reach them all')
     await context.reconfigure({ BALANCE: 'source' }, ['haproxy01'])
     const addresses = Array.from({ length: 30 }, (_, index) => `${lab.net}.${40 + index}`)
     let areAddressesRemoved = false
@@ -166,7 +166,7 @@ export const scenario: Scenario = {
       )
     }
     context.explain(
-      'A drained server is still asked whether it is well and finishes what it has; only new requests go elsewhere. A killed one would take with it what it was doing'
+      'A drained server is still health-checked and finishes its requests; only new requests go elsewhere. A killed server would lose its requests in flight'
     )
     const statistics = await lab.get('/haproxy_stats', {
       accept: 'text/html',

@@ -42,7 +42,7 @@ export const scenario: Scenario = {
     const sticky = groupServersByCustomer(context.history.filter(request => request.at > stickyFrom))
     const stickyCount = [...sticky.values()].filter(servers => servers.size === 1).length
     context.check(
-      'with stickysession each customer meets one web server',
+      'with stickysession each customer is served by one web server',
       sticky.size === 6 && stickyCount === sticky.size,
       `${stickyCount} of ${sticky.size} customers`
     )
@@ -60,7 +60,7 @@ export const scenario: Scenario = {
     const webServerKill = await context.runFault(killHosts(victim), {
       holdMs: 8_000,
       holdUntilServed: true,
-      explanation: `Whoever stuck to ${victim} waited until Apache gave up connecting to it, 1 s at most (connectiontimeout), and was sent to ${other}, as nofailover=Off allows. Apache then leaves ${victim} alone for 5 s (retry) before it tries it again`
+      explanation: `Each customer of ${victim} waited until Apache gave up connecting to it, 1 s at most (connectiontimeout), and was sent to ${other}, as nofailover=Off allows. Apache then leaves ${victim} alone for 5 s (retry) before it tries it again`
     })
     // Apache sends a request again only when it could not connect: what was under way on the dead server gets its 502.
     checkFaultSurvived(context, webServerKill, { withinMs: SURVIVED_WITHIN_MS, mayFail: 'in flight' })
@@ -125,7 +125,7 @@ export const scenario: Scenario = {
       })
     )
     context.check(
-      'without it the customers meet both, and are signed in on both',
+      'without stickysession the customers reach both servers, and are signed in on both',
       nonSticky.size === 6 && servedByBoth === 6,
       `${servedByBoth} of ${nonSticky.size} customers met both`
     )

@@ -57,7 +57,7 @@ export const scenario: Scenario = {
 
     const heartbeatHosts = await waitForPgpoolHeartbeats(context)
     context.check(
-      "each pgpool hears the others' heartbeats, and would miss one that stands still",
+      "each pgpool receives the others' heartbeats, and would detect one that hangs",
       heartbeatHosts.length === PGPOOL_HOSTS.length,
       heartbeatHosts.join(', ') || 'none does'
     )
@@ -67,7 +67,7 @@ export const scenario: Scenario = {
     await context.startWorkload()
     await context.pause(6_000)
     const nodes = countSuccessesBy(context.history, 'node')
-    context.observe(`answers by database node: ${JSON.stringify(nodes)}`)
+    context.observe(`responses by database node: ${JSON.stringify(nodes)}`)
 
     context.predict(
       `${primary} dies, and with it every session through pgpool. The pgpools agree, their leader promotes the standby that received most`
@@ -86,7 +86,7 @@ export const scenario: Scenario = {
         tookMs = await orUndefined(context.waitFor('a standby is primary', STATE_TIMEOUT_MS, isPromoted))
       },
       explanation:
-        'A watch beside each pgpool hears of the death and wakes its health check, which sleeps 3 s otherwise; two of three votes, and a standby is promoted. The other one has to follow it before a commit is acknowledged, and the web servers’ sessions are opened anew'
+        'A watcher next to each pgpool detects the death and wakes its health check, which sleeps 3 s otherwise; two of three votes, and a standby is promoted. The other one has to follow it before a commit is acknowledged, and the web servers’ sessions are reopened'
     })
     checkFaultSurvived(context, fault, { withinMs: PRIMARY_FAILOVER_TARGET_MS })
     checkWritesResumed(context, fault, primary)
@@ -168,7 +168,7 @@ async function checkSlowTransaction(context: ScenarioContext): Promise<void> {
     )
   )
   context.check(
-    'a change may take longer than the primary lets one stand still',
+    'a busy transaction may last longer than the idle transaction timeout',
     results.every(({ isCommitted }) => isCommitted),
     results.map(({ message }) => message).join('; ')
   )
@@ -187,7 +187,7 @@ function checkWritesResumed(context: ScenarioContext, fault: FaultRecord, oldPri
   context.check(
     'writes are acknowledged again before the old primary returns',
     firstWriteMs !== undefined && firstWriteMs < fault.healingMs - fault.atMs,
-    firstWriteMs === undefined ? 'none was' : `the first ${Math.round(firstWriteMs)} ms after the order to kill`
+    firstWriteMs === undefined ? 'none was' : `the first ${Math.round(firstWriteMs)} ms after the kill command`
   )
   if (firstWriteMs !== undefined)
     context.addMeasurement({

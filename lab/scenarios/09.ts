@@ -105,17 +105,17 @@ export const scenario: Scenario = {
       })
     }
     context.predict(
-      'A brick stands still: its connections stay open, and every file operation waits until it is given up'
+      'A brick hangs: its connections stay open, and every file operation waits until the brick times out'
     )
     await breakOneBrick(freezeHosts('gluster02'), {
       explanation:
-        'network.ping-timeout is 1 s here. With the rule, 42 s, every writer and every reader would have stood still as long'
+        'network.ping-timeout is 1 s here. With the default of 42 s, every writer and reader would have been blocked that long'
     })
     if (!short) {
       context.predict('A brick is cut off: the same silence')
       await breakOneBrick(cutNetwork('gluster03'), {
         explanation:
-          'A mount cannot tell a cable from a standstill, and need not: what does not answer its ping is given up'
+          'A mount cannot distinguish a network cut from a hang, and need not: it drops any brick that misses its ping'
       })
       context.predict('The server dies from which both mounts came: it told them where the bricks are, and no more')
       await breakOneBrick(killHosts('gluster01'), {
@@ -312,7 +312,7 @@ async function checkStartWithoutBrick(
   await waitForHealWhilePaused(context, workload, 'replica')
   checkFaultSurvived(context, record, { withinMs: LIST_LATENCY_TARGET_MS })
   context.check(
-    'a web server starts while the server is dead that its mount names first',
+    'a web server starts while the first server in its mount options is down',
     connectedBricks === STORAGE_HOSTS.length - 1,
     `web01 in service, with ${connectedBricks} of ${STORAGE_HOSTS.length} bricks`
   )
@@ -360,9 +360,9 @@ function checkFileOperationsStopped(
   const ok = during.filter(operation => operation.outcome === 'ok').length
   const after = operations.filter(operation => operation.outcome === 'ok' && operation.at > to).length
   context.check(
-    `${record.name}: nothing is written or read, and afterwards it is again`,
+    `${record.name}: file operations fail during the fault and resume afterwards`,
     ok === 0 && during.length > 0 && after > 0,
-    `meanwhile ${ok} of ${during.length} file operations that ended did so well; afterwards ${after}`
+    `meanwhile ${ok} of ${during.length} file operations succeeded; afterwards ${after}`
   )
 }
 
@@ -377,9 +377,9 @@ function checkPicturesUnavailable(
   const failed = ended.filter(operation => operation.outcome !== 'ok')
   const longest = Math.max(0, ...ended.map(({ ms }) => ms))
   context.check(
-    `${record.name}: the site says that there are no pictures just now`,
+    `${record.name}: the site returns 503 for pictures`,
     failed.length > 0 && failed.every(({ error }) => error === '503'),
-    `${failed.length} of ${ended.length} were answered ${[...new Set(failed.map(({ error }) => error))].join(', ')}; the longest took ${longest} ms`
+    `${failed.length} of ${ended.length} returned ${[...new Set(failed.map(({ error }) => error))].join(', ')}; the longest took ${longest} ms`
   )
 }
 
@@ -400,14 +400,14 @@ function checkNoFileLost(context: ScenarioContext, label: string, ledger: FileLe
   const { acknowledged, unknown, lost, corrupted, partial, badReads, reads } = ledger
   const violations = [...lost, ...corrupted, ...(usesRename ? partial : [])]
   context.checkInvariant(
-    `${label}: every acknowledged file is there for both web servers, byte for byte${usesRename ? ', and none is half written' : ''}`,
+    `${label}: every acknowledged file exists on both web servers, byte for byte${usesRename ? ', and none is half written' : ''}`,
     acknowledged > 50 && reads > 50 && violations.length === 0,
     `${acknowledged} acknowledged, ${unknown} ended with an error; ${lost.length} lost, ${corrupted.length} with other bytes, ${partial.length} half written. ${violations.slice(0, 5).join('; ')}`.trim()
   )
   context.checkInvariant(
-    `${label}: what one web server was told is written, the other one reads`,
+    `${label}: a file acknowledged on one web server is readable on the other`,
     badReads === 0,
-    `${badReads} of ${reads} reads found it missing or other than it was written`
+    `${badReads} of ${reads} reads found it missing or corrupted`
   )
 }
 
@@ -421,12 +421,12 @@ async function checkArbiterStoresOnlyNames(context: ScenarioContext): Promise<vo
   )
   const [first, second, arbiter] = sizes
   context.check(
-    'the arbiter has every name and not a byte of what is in the files',
+    'the arbiter stores every file name and no file content',
     arbiter?.bytes === 0 && arbiter.files === first?.files && first?.bytes === second?.bytes && (first?.bytes ?? 0) > 0,
     sizes.map(({ host, files, bytes }) => `${host} ${files} files, ${bytes} bytes`).join('; ')
   )
   const unhealed = await countUnhealedEntries(context, 'arbiter')
-  context.check('at the end nothing is left to heal', unhealed === 0, `${unhealed ?? 'not all bricks answer'}`)
+  context.check('at the end nothing is left to heal', unhealed === 0, `${unhealed ?? 'not all bricks respond'}`)
 }
 
 function toTable(rows: readonly FaultRow[]) {

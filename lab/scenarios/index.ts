@@ -36,7 +36,7 @@ export function getScenario(number: string | undefined): Scenario {
   const found = scenarios.find(scenario => scenario.number === number)
   if (!found)
     throw new Error(
-      `no scenario ${number ?? '(which?)'}; there are ${scenarios.map(candidate => candidate.number).join(', ')}`
+      `unknown scenario ${number ?? '(none given)'}; expected one of ${scenarios.map(candidate => candidate.number).join(', ')}`
     )
   return found
 }

@@ -145,7 +145,7 @@ export const scenario: Scenario = {
     const minutes = context.settings.minutes ?? DEFAULT_MINUTES
     const seed = context.startedAt % 100_000
     const randomInt = createSeededRandom(seed)
-    context.explain(`${minutes} minutes, a fault each minute, chosen by a die with seed ${seed}`)
+    context.explain(`${minutes} minutes, a fault each minute, chosen at random with seed ${seed}`)
     const samples: MetricsSample[] = []
     const takeSamples = async () => {
       for (const host of WEB_SERVERS) {
@@ -182,10 +182,10 @@ export const scenario: Scenario = {
     await context.stopWorkload()
     await checkNothingLost(context)
 
-    context.predict('Nobody asks any more: pools rest, no transaction is left open on either node')
+    context.predict('The workload has ended: the pools become idle, and no transaction is left open on either node')
     let pools: PoolSnapshot | undefined
     try {
-      await context.waitFor('the pools are at rest', STATE_TIMEOUT_MS, async () => {
+      await context.waitFor('the pools are idle', STATE_TIMEOUT_MS, async () => {
         pools = (await readPools(context)) ?? pools
         return pools !== undefined && arePoolsIdle(pools)
       })
@@ -195,7 +195,7 @@ export const scenario: Scenario = {
     context.check(
       'the pools are back to normal: nothing in use, every node watched, no connection on a node that no pool knows of',
       pools !== undefined && arePoolsIdle(pools),
-      pools ? describePools(pools) : 'no look at both'
+      pools ? describePools(pools) : 'no sample from both web servers'
     )
     await context.pause(ORPHANED_AFTER_MS)
     const oldTransactions = await Promise.all(NODES.map(host => countOldTransactions(context, host)))

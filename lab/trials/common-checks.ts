@@ -14,7 +14,7 @@ export function checkGuaranteesAfterAbort(context: ScenarioContext): void {
   const { wrong, examples } = checkReads(context.history)
   if (verdict !== 'bad' && wrong === 0) return
   context.checkInvariant(
-    'until it ended nothing acknowledged was lost, twice, back or altered, and no list was read otherwise',
+    'before the run aborted, no acknowledged write was lost, duplicated, resurrected or altered, and every read was correct',
     false,
     [...evidence, ...examples].join('; ')
   )
@@ -24,16 +24,16 @@ export function checkGuaranteesAfterAbort(context: ScenarioContext): void {
 export async function checkNothingLost(context: ScenarioContext): Promise<void> {
   const { ledger, verdict, evidence } = checkLedger(context.history)
   context.checkInvariant(
-    'nothing acknowledged is lost, nothing appears twice, nothing comes back, nothing is ticked or counted otherwise',
+    'no acknowledged write is lost, and no item is duplicated, resurrected or has a wrong tick or quantity',
     verdict === 'good',
     verdict === 'good'
-      ? `${ledger.acknowledged} acknowledged, ${ledger.present} of them to be there at the end and there, 0 lost, 0 twice, 0 back, 0 altered, ${ledger.unknown} unknown; in all ${describeWrites(context.history)}`
+      ? `${ledger.acknowledged} acknowledged, ${ledger.present} of them expected and present at the end, 0 lost, 0 twice, 0 back, 0 altered, ${ledger.unknown} unknown; in all ${describeWrites(context.history)}`
       : `${verdict}: ${evidence.join('; ')}`
   )
   checkLedgerCoverage(context, context.history)
   const reads = checkReads(context.history)
   context.checkInvariant(
-    'each list that is read, whichever server answers, is as the writes until then make it',
+    'every read reflects all earlier writes, whichever server handles it',
     reads.wrong === 0 && reads.checked > 0 && reads.elsewhere > 0,
     `${describeReads(reads)}, ${reads.elsewhere} of them through another server or node than the last write. ${reads.examples.join('; ')}`.trim()
   )
@@ -50,7 +50,8 @@ export async function checkNothingLost(context: ScenarioContext): Promise<void> 
 /** Of every list in every database that has all of them, whatever was broken. Call it when the workload has ended. */
 export async function checkChangeLogs(context: ScenarioContext): Promise<void> {
   const nodes = await findUpToDateNodes(context)
-  if (nodes.length === 0) context.check('a database node can be asked for the changes', false, 'none is in service')
+  if (nodes.length === 0)
+    context.check('a database node is available to read the change log', false, 'none is in service')
   for (const node of nodes) {
     const { lists, changes, listsInRun, problems } = checkChangeVersions(
       await readListChangeSummaries(context, node),
@@ -58,7 +59,7 @@ export async function checkChangeLogs(context: ScenarioContext): Promise<void> {
       context.runId
     )
     context.checkInvariant(
-      `${node}: each list's changes are numbered 1, 2, 3 … up to its version, lead to the items that are there, and are one for each write`,
+      `${node}: each list's changes are numbered 1, 2, 3 … up to its version, add up to its items, and match the writes one to one`,
       problems.length === 0 && listsInRun > 0,
       `${changes} changes on ${lists} lists, ${listsInRun} of them of this run. ${problems.slice(0, 10).join('; ')}`.trim()
     )
@@ -72,11 +73,11 @@ export async function checkForgedHeadersDropped(context: ScenarioContext): Promi
   const { 'x-request-id': id, 'set-cookie': cookies } = headers
   const isHttps = /; Secure/i.test(String(cookies))
   context.check(
-    'what a client says in the balancer’s name is not believed',
+    'proxy headers forged by a client are ignored',
     status === 200 && Boolean(id) && id !== forged['X-Request-Id'] && cookies !== undefined && !isHttps,
     `sent ${Object.entries(forged)
       .map(([name, value]) => `${name}: ${value}`)
-      .join(', ')}; the request was ${id}, ${isHttps ? '' : 'not '}taken for HTTPS`
+      .join(', ')}; the request id was ${id}, ${isHttps ? '' : 'not '}treated as HTTPS`
   )
 }
 
@@ -89,7 +90,7 @@ export function checkLedgerCoverage(
   const { ledger } = checkLedger(history)
   const lists = new Set(history.filter(request => request.what === 'final').map(getListName)).size
   context.check(
-    `${labelPrefix}at least half of what was acknowledged is in the final lists, or they are half full`,
+    `${labelPrefix}at least half of the acknowledged items are in the final lists, or they are half full`,
     hasEnoughCoverage(ledger, lists),
     `${ledger.present} items of ${ledger.acknowledged} acknowledged, in ${lists} lists`
   )
@@ -119,13 +120,13 @@ export function checkTotalOutage(context: ScenarioContext, fault: FaultRecord): 
   context.check(
     `${fault.name} is a total outage`,
     ok === 0 && unsuccessful > 0,
-    `while it lasted ${ok} of the customers' requests were answered well and ${unsuccessful} were not`
+    `while it lasted ${ok} of the customers' requests succeeded and ${unsuccessful} did not`
   )
   context.deferChecks(() => {
-    const evidence = `a database's answer ${fault.servedAgainMs ?? '?'} ms after the start, a shopper waited ${fault.longestPauseMs ?? '?'} ms at most, the outage's length included`
-    context.check(`${fault.name}: service returns with what died`, fault.servedAgainMs !== null, evidence)
+    const evidence = `first database response ${fault.servedAgainMs ?? '?'} ms after the restart, a shopper waited ${fault.longestPauseMs ?? '?'} ms at most, the outage's length included`
+    context.check(`${fault.name}: service resumes when the failed host returns`, fault.servedAgainMs !== null, evidence)
     context.checkLatency(
-      `${fault.name}: it is over within ${RECOVERY_TARGET_MS / 1000} s of the start of what died`,
+      `${fault.name}: the outage ends within ${RECOVERY_TARGET_MS / 1000} s of the restart`,
       fault.servedAgainMs !== null && fault.servedAgainMs < RECOVERY_TARGET_MS,
       evidence
     )
@@ -190,9 +191,9 @@ const describeAllowance = (allowance: FailureAllowance): string =>
   allowance === 0
     ? 'no request fails'
     : allowance === 'in flight'
-      ? 'no request fails but those in flight'
+      ? 'only requests in flight fail'
       : allowance === 'a page that retries'
-        ? 'no request fails but to a page that retries'
+        ? 'requests fail only with a 503 page that retries'
         : `at most ${allowance} requests fail`
 
 /** The site asks its database once a second. */
@@ -212,11 +213,9 @@ export function checkLiveUpdates(context: ScenarioContext): void {
     `${context.liveUpdates.length} live updates arrived; of ${checked} expected outside of faults, ${missed} did not`
   )
   context.checkLatency(
-    `while nothing is broken everybody else on a list hears of a change within ${LIVE_UPDATE_TARGET_MS / 1000} s`,
+    `while nothing is broken everybody else on a list is notified of a change within ${LIVE_UPDATE_TARGET_MS / 1000} s`,
     checked > 0 && late === 0,
-    checked > 0
-      ? `of ${checked} the half within ${median(ms)} ms, the last after ${ms.at(-1)} ms, ${late} later`
-      : 'none'
+    checked > 0 ? `of ${checked} half within ${median(ms)} ms, the last after ${ms.at(-1)} ms, ${late} later` : 'none'
   )
 }
 

@@ -31,7 +31,7 @@ async function interruptFirstStart(context: ScenarioContext, lab: Lab): Promise<
     (await runDocker(['logs', lab.container('pg02')])).includes('copying')
   )
   await runDocker(['kill', ...POSTGRES_HOSTS.map(host => lab.container(host))])
-  return checkClusterForms(context, lab, 'pg01', 'a first start that was cut off goes on with the next one')
+  return checkClusterForms(context, lab, 'pg01', 'an interrupted first start resumes on the next start')
 }
 
 /** Only pg03 receives the primary's last record, and pg02 is promoted. That can happen while the whole lab is stopped. */
@@ -40,7 +40,7 @@ async function promoteLaggingStandby(context: ScenarioContext, lab: Lab): Promis
   await lab.compose(['stop', 'pg01'])
   await runDocker(['start', lab.container('pg02')])
   await promote(context, lab, 'pg02')
-  await context.waitFor('pg03 hears of the promotion', STATE_TIMEOUT_MS, async () =>
+  await context.waitFor('pg03 learns of the promotion', STATE_TIMEOUT_MS, async () =>
     (await queryPostgres(lab, 'pg03', 'select name from pg_ls_waldir()')).includes('.history')
   )
   await lab.compose(['stop', 'pg02', 'pg03'])

@@ -89,7 +89,7 @@ export async function compareCausalReads(
       )
     }
     const servingNodes = new Set(history.flatMap(request => (request.what === 'read' ? (request.node ?? []) : [])))
-    context.observe(`${title}: reads were answered by ${[...servingNodes].sort().join(', ')} of ${nodes.join(', ')}`)
+    context.observe(`${title}: reads were served by ${[...servingNodes].sort().join(', ')} of ${nodes.join(', ')}`)
   }
   context.addTable({
     title: 'Stale reads, both ways',
@@ -125,9 +125,7 @@ export async function compareCausalReads(
 
 /** Of pages alone, as a write has reads of its own: only the probe asks. */
 async function checkCausalReadsPerPage(context: ScenarioContext): Promise<void> {
-  context.predict(
-    'A page reads the session, then the list, and waits once for what was acknowledged before: with the first'
-  )
+  context.predict('A page reads the session, then the list, and waits for earlier writes only once, on the first read')
   /** Both of one look, so that no request is in one and not in the other, but for those under way. */
   const readCounts = async () => {
     const counts = { reads: 0, pages: 0 }

@@ -75,11 +75,11 @@ export async function runFaultTrials(
   const selected = trials.filter(
     trial => (hasLatencyTarget(trial) || !short) && only.split('|').some(part => trial.name.includes(part))
   )
-  if (selected.length === 0) throw new Error(`no fault's name holds "${only}"`)
+  if (selected.length === 0) throw new Error(`no fault name contains "${only}"`)
   const results: TrialResult[] = []
   const stallMonitor = new MachineStallMonitor(context.lab)
   context.explain(
-    `${selected.length} faults, those with a figure ${times} times each, while ${CUSTOMERS} customers shop, ${CUSTOMERS_PER_LIST} on each list; every list that is read is compared with what was acknowledged`
+    `${selected.length} faults, those with a latency target ${times} times each, while ${CUSTOMERS} customers shop, ${CUSTOMERS_PER_LIST} on each list; every list that is read is compared with what was acknowledged`
   )
   try {
     for (const [index, trial] of selected.entries()) {
@@ -163,7 +163,7 @@ function describeTargets({ allowedFailures, pauseMs, servingWithinMs }: FaultTri
     pauseMs === undefined ? '' : `longest pause ${pauseMs} ms`,
     servingWithinMs === undefined ? '' : `serving within ${servingWithinMs / 1000} s`
   ].filter(Boolean)
-  return targets.length > 0 ? `Figures: ${targets.join(', ')}` : 'No figure is set'
+  return targets.length > 0 ? `Targets: ${targets.join(', ')}` : 'No target is set'
 }
 
 const getRecoveryMs = (round: FaultRecord) => round.servedAgainMs ?? Number.POSITIVE_INFINITY
@@ -173,10 +173,10 @@ function checkTrial(context: ScenarioContext, { trial, rounds, history }: TrialR
   const reads = checkReads(history)
   const { repeatedLogins } = countSessions(history)
   context.checkInvariant(
-    `${trial.name}: nothing lost, nothing twice, nothing back, nothing altered, no list read otherwise, no login repeated, no write left undecided`,
+    `${trial.name}: no write lost, duplicated, resurrected, altered or left undecided, no incorrect read, no login repeated`,
     verdict === 'good' && reads.wrong === 0 && reads.checked > 0 && repeatedLogins === 0 && ledger.unknown === 0,
     `${describeWrites(history)} acknowledged; ${ledger.lost} lost, ${ledger.twice} twice, ${ledger.back} back, ${ledger.altered} altered; ` +
-      `${countUnconfirmedWrites(history)} writes without an answer, of which ${ledger.unknown} stayed so; ${describeReads(reads)}; ${repeatedLogins} logins repeated. ${[...evidence, ...reads.examples].join('; ')}`
+      `${countUnconfirmedWrites(history)} writes had an attempt with an unknown outcome, of which ${ledger.unknown} stayed unknown; ${describeReads(reads)}; ${repeatedLogins} logins repeated. ${[...evidence, ...reads.examples].join('; ')}`
   )
   checkLedgerCoverage(context, history, `${trial.name}: `)
   if (trial.allowedFailures !== undefined) {
@@ -193,7 +193,7 @@ function checkTrial(context: ScenarioContext, { trial, rounds, history }: TrialR
   if (trial.allowedFailures === 0) {
     const probes = rounds.map(round => round.failedProbes)
     context.check(
-      `${trial.name}: every look at the probe's list is answered with it`,
+      `${trial.name}: every probe succeeds`,
       probes.every(count => count === 0),
       `${probes.join(', ')} failed`
     )
@@ -211,7 +211,7 @@ function checkTrial(context: ScenarioContext, { trial, rounds, history }: TrialR
     context.checkLatency(
       `${trial.name}: no shopper waits longer than ${pauseMs} ms`,
       pauses.every(ms => ms <= pauseMs),
-      `${pauses.join(', ')} ms; in that time disk and processor of the one machine stood still for ${rounds.map(round => round.standstillMs).join(', ')} ms`
+      `${pauses.join(', ')} ms; in that time the machine's disk and CPU stalled for ${rounds.map(round => round.standstillMs).join(', ')} ms`
     )
   }
   if (servingWithinMs !== undefined) {
@@ -234,7 +234,7 @@ function toTable(results: readonly TrialResult[]) {
   return {
     title: 'What a shopper noticed',
     note:
-      `Median / worst. ${CUSTOMERS} customers, ${CUSTOMERS_PER_LIST} on each list, about 50 requests/s, and a look at a list every 20 ms, on one machine that runs all the hosts. ` +
+      `Median / worst. ${CUSTOMERS} customers, ${CUSTOMERS_PER_LIST} on each list, about 50 requests/s, and a probe every 20 ms, on one machine that runs all the hosts. ` +
       'The last two columns are the longest waits of the machine itself meanwhile: a 4 KB write for the disk, a timer for a processor. ' +
       'It says what was tried and what was seen. It does not say what can never happen: see the notes on Galera.',
     head: [
@@ -248,8 +248,8 @@ function toTable(results: readonly TrialResult[]) {
       'lost / twice / back / altered',
       'wrong reads',
       'logins repeated',
-      'the disk stood still, ms',
-      'the processor, ms'
+      'disk stall, ms',
+      'CPU stall, ms'
     ],
     rows: results.map(({ trial, rounds, history }) => {
       const { ledger } = checkLedger(history)

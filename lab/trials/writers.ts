@@ -21,7 +21,7 @@ const MIN_WRITES = 1_500
  */
 export async function runConcurrentWritersTrial(context: ScenarioContext): Promise<void> {
   context.predict(
-    `Nothing breaks, and ${CUSTOMERS_PER_LIST} customers write on each of ${LISTS} lists through both web servers and both nodes. Of two writes at once Galera takes one back; the web server runs it again, and the shopper does not notice`
+    `Nothing breaks, and ${CUSTOMERS_PER_LIST} customers write on each of ${LISTS} lists through both web servers and both nodes. Galera rolls back one of two concurrent writes; the web server retries it, and the shopper does not notice`
   )
   const before = await readGaleraConflicts(context, NODES, WEB_SERVERS)
   const prefix = await context.startWorkload({
@@ -61,15 +61,15 @@ export async function runConcurrentWritersTrial(context: ScenarioContext): Promi
   })
   // A change that comes to nothing may be taken back by a node as the web server calls it off: that one is not run again.
   context.check(
-    'no conflict between the nodes reaches a shopper: they are run again',
+    'no conflict between the nodes reaches a shopper: the writes are retried',
     failed === 0 && (conflicts === 0 || retried + replayed > 0),
-    `${conflicts} conflicts at least (${certificationFailures} refused at commit, ${aborted} taken back before), ${replayed} replayed by the node, ` +
-      `${retried} run again by the web servers (${retriesByCause.map(([cause, count]) => `${cause}: ${count}`).join(', ') || 'none'}), ${failed} requests failed`
+    `${conflicts} conflicts at least (${certificationFailures} rejected at commit, ${aborted} aborted earlier), ${replayed} replayed by the node, ` +
+      `${retried} retried by the web servers (${retriesByCause.map(([cause, count]) => `${cause}: ${count}`).join(', ') || 'none'}), ${failed} requests failed`
   )
   const { ledger, verdict, evidence } = checkLedger(history)
   const reads = checkReads(history)
   context.checkInvariant(
-    'what they wrote is on their lists, all of it once, whenever these are read',
+    'every concurrent write is applied exactly once, and every read is correct',
     verdict === 'good' && ledger.unknown === 0 && reads.wrong === 0,
     `${describeReads(reads)}; ${[...evidence, ...reads.examples].join('; ')}`
   )

@@ -106,7 +106,7 @@ export class SimulatedCustomer {
     const form = getForm(await this.#session.open(action), action)
     const { body } = await this.#session.submit(form.buildSubmission({ role: 'writer', many: '1' }))
     const link = /\/convite\/[\w-]+/.exec(body)?.[0]
-    if (!link) throw new Error(`${this.#name}: no link came of the invitation`)
+    if (!link) throw new Error(`${this.#name}: the invitation response contains no link`)
     return link
   }
 
@@ -116,7 +116,7 @@ export class SimulatedCustomer {
     const form = getForm(await this.#session.open(link), link)
     const { headers } = await this.#session.submit(form.buildSubmission())
     const base = /^(\/listas\/\d+)\//.exec(String(headers.location))?.[1]
-    if (!base) throw new Error(`${this.#name}: the invitation led to ${headers.location}`)
+    if (!base) throw new Error(`${this.#name}: the invitation redirected to ${headers.location}`)
     this.#listPath = base
   }
 
@@ -247,7 +247,7 @@ export class SimulatedCustomer {
     }
     const recordFields = { item: entry.name, quantity: entry.quantity * 1_000 }
     const request = page.add(entry, happensWith(0.5), this.#outbox && randomUUID())
-    if (!request) throw new Error(`${this.#household.name}: the list's page has no form that adds`)
+    if (!request) throw new Error(`${this.#household.name}: the list page has no add form`)
     await this.#submitNewWrite({ what: 'add', request, recordFields }, { wouldRemove: duplicate ? [] : [entry.name] })
   }
 

@@ -110,7 +110,7 @@ async function signUp(): Promise<SimulatedBrowser> {
   const email = `photos${accounts}.${run}.${instanceId}@example.net`
   const submission = form.buildSubmission({ name: `Photos ${accounts}`, email, password: PASSWORD })
   const { status } = await sendWithRetry(() => browser.post(submission))
-  if (status !== 303) throw new Error(`no account for pictures: ${status}`)
+  if (status !== 303) throw new Error(`sign-up for the picture workload returned ${status}`)
   return browser
 }
 
@@ -120,7 +120,7 @@ async function createItem(browser: SimulatedBrowser): Promise<string> {
   const itemName = `photographed ${run} ${items}`
   const list = new ListPage((await sendWithRetry(() => browser.get(FIRST_LIST_PATH))).body, true)
   const request = list.add({ name: itemName, quantity: 1, unit: '', shop: 'Mercado da Ribeira' }, false)
-  if (!request) throw new Error('the page of the list has no form that adds')
+  if (!request) throw new Error('the list page has no add form')
   await sendWithRetry(() => request.send(browser))
   const listed = JSON.parse(
     (await sendWithRetry(() => browser.get(FIRST_LIST_PATH, { accept: 'application/json' }))).body

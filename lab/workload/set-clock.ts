@@ -18,7 +18,7 @@ const buildClockScript = (aheadMs: number) => `{
 const serverPid = readdirSync('/proc').find(
   entry => /^\d+$/.test(entry) && /\0dist\/cli\.js\0serve\0/.test(readFileSync(`/proc/${entry}/cmdline`, 'utf8'))
 )
-if (!serverPid) throw new Error('no web server runs here')
+if (!serverPid) throw new Error('no web server is running on this host')
 process.kill(Number(serverPid), 'SIGUSR1')
 let targets: { webSocketDebuggerUrl: string }[] = []
 for (let tries = 0; targets.length === 0 && tries < 50; tries += 1) {
@@ -29,7 +29,7 @@ for (let tries = 0; targets.length === 0 && tries < 50; tries += 1) {
   )
 }
 const [target] = targets
-if (!target) throw new Error('the web server opens no inspector')
+if (!target) throw new Error('the web server did not open its inspector')
 const socket = new WebSocket(target.webSocketDebuggerUrl)
 await new Promise(resolve => socket.addEventListener('open', resolve))
 socket.send(

@@ -8,5 +8,5 @@ export async function signUpThroughForm(
 ) {
   const form = getForm((await browser.get('/signup')).body, '/signup')
   const { status } = await browser.post(form.buildSubmission(account))
-  if (status !== 303) throw new Error(`signing up ${account.email} was answered with ${status}`)
+  if (status !== 303) throw new Error(`signing up ${account.email} returned ${status}`)
 }

@@ -66,7 +66,7 @@ const createLibnfsStorage = (url: string): Storage => {
   const getFileUrl = (name: string) => `${url}/${name}?version=4`
   const rethrowWithCode = (error: unknown): never => {
     const stderr = String((error as { stderr?: Buffer }).stderr ?? '')
-    const code = /NOENT/.test(stderr) ? 'ENOENT' : (/NFS4?ERR_\w+|E[A-Z]{4,}/.exec(stderr)?.[0] ?? 'no answer')
+    const code = /NOENT/.test(stderr) ? 'ENOENT' : (/NFS4?ERR_\w+|E[A-Z]{4,}/.exec(stderr)?.[0] ?? 'no response')
     throw Object.assign(new Error(stderr), { code })
   }
   return {

@@ -48,7 +48,7 @@ export async function addAccount(
   })
   if (!added) return undefined
   const account = await accounts.findByEmailKey(db, key)
-  if (!account) throw new Error('an account just added cannot be found')
+  if (!account) throw new Error('the account that was just inserted was not found')
   // The database may reuse the id of an account that was deleted by hand, whose other rows are still there.
   await deleteAccountRows(store, account.id, () => db)
   return { id: account.id, name, email }

@@ -131,7 +131,7 @@ function queryPeer(
         const health = body as PeerDatabaseHealth
         const current = servers.find(({ id }) => id === health.instance)
         if (response.statusCode === 200 && current && matches(health)) resolve(current.name)
-        else reject(new Error(`no such database at ${address}`))
+        else reject(new Error(`no matching peer at ${address}`))
       }, reject)
     }).on('error', reject)
   })

@@ -32,9 +32,9 @@ export const migrateSchema = ({ afterRestore = false }: { afterRestore?: boolean
   withStore(async store => {
     const report = await migrate(store.dialect, warn)
     const { repaired, applied, repairedLists, deferred, newer, version, adopted, rekeyed, idsWithoutKey } = report
-    for (const note of repaired) print(`mended: ${note}`)
+    for (const note of repaired) print(`repaired: ${note}`)
     for (const name of applied) print(`applied ${name}`)
-    if (repairedLists > 0) print(`freed ${repairedLists} list(s) that refused every change`)
+    if (repairedLists > 0) print(`repaired the version counter of ${repairedLists} list(s)`)
     if (adopted > 0) print(`adopted ${adopted} account(s)`)
     if (rekeyed > 0) print(`renewed the login key of ${rekeyed} account(s)`)
     if (idsWithoutKey.length > 0) {
@@ -50,7 +50,7 @@ export const migrateSchema = ({ afterRestore = false }: { afterRestore?: boolean
     }
     if (newer.length > 0) {
       print(
-        `a newer release brought ${newer.join(', ')}, on which this one (${RELEASE_VERSION}) can serve: the rest is left to it`
+        `a newer release applied ${newer.join(', ')}; this release (${RELEASE_VERSION}) is compatible, and leaves the remaining migrations to it`
       )
     }
     if (afterRestore) {
@@ -104,7 +104,7 @@ export const printResetLink = (email: string) =>
     const token = await buildAccountService(store).createResetToken(store.createSession(), email)
     if (token === undefined) throw new CliError(`there is no account with the e-mail ${email}`)
     const { publicUrl } = readAdminCommandConfig()
-    if (publicUrl === undefined) warn('PUBLIC_URL is not set: put the address of the site before this')
+    if (publicUrl === undefined) warn('PUBLIC_URL is not set: prefix this path with the URL of the site')
     print(`${publicUrl ?? ''}/recuperar/${token}`)
   })
 
@@ -115,7 +115,7 @@ export const createApiToken = (email: string, { scope, name, days }: { scope: st
     const problems = [
       ...(isTokenScope(scope) ? [] : [`--scope: expects ${TOKEN_SCOPES.join(' or ')}`]),
       ...(validDays === undefined
-        ? [`--days: expects a whole number from 0 (without end) to ${MAX_TOKEN_LIFETIME_DAYS}`]
+        ? [`--days: expects a whole number from 0 (never expires) to ${MAX_TOKEN_LIFETIME_DAYS}`]
         : []),
       ...(hasVisibleCharacters(name) && !hasControlCharacters(name) && !isLongerThan(name, MAX_TEXT_LENGTH)
         ? []
@@ -159,14 +159,15 @@ export const showStatus = () =>
     const now = Date.now()
     for (const server of await findServers(store, now)) {
       const seconds = Math.max(0, Math.round((now - server.seenAt) / 1000))
-      const address = server.address || 'an address not known yet'
+      const address = server.address || 'an unknown address'
       print(`server: ${server.name}, release ${server.release}, at ${address}, seen ${seconds} s ago`)
     }
     for (const line of await describePictureFolders(store)) print(line)
     if (problem !== undefined) throw new CliError(problem)
-    for (const name of pendingContracts) print(`to be taken away by carrinho migrate, after older servers: ${name}`)
+    for (const name of pendingContracts)
+      print(`pending migration; run carrinho migrate when all servers are upgraded: ${name}`)
     const stuckListCount = await store.dialect.migrator.withConnection(countStuckLists)
-    if (stuckListCount > 0) print(`lists that refuse every change: ${stuckListCount} (carrinho migrate)`)
+    if (stuckListCount > 0) print(`lists with a broken version counter: ${stuckListCount} (carrinho migrate)`)
     const { accounts, plaintext, withoutKey } = await store.accounts.count(store.createSession())
     print(`accounts: ${accounts}`)
     if (plaintext > 0) {
@@ -198,11 +199,11 @@ async function describePictureFolders(store: Store): Promise<string[]> {
     if (isMissingSchemaObject('table', error)) return []
     throw error
   })
-  if (folders.length === 0) return ['pictures: no server keeps any (FILES_DIR)']
+  if (folders.length === 0) return ['pictures: no server has FILES_DIR set']
   return folders.map(({ name, unseen }) =>
     unseen === ''
-      ? `pictures: ${name} has the folder of the others`
-      : `pictures: ${name} has not the folder of ${unseen.replaceAll(',', ', ')}: FILES_DIR has to be the same`
+      ? `pictures: ${name} shares FILES_DIR with the other servers`
+      : `pictures: ${name} does not share FILES_DIR with ${unseen.replaceAll(',', ', ')}`
   )
 }
 

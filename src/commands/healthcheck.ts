@@ -7,7 +7,7 @@ const TIMEOUT_MS = 3000
 /** Prints what the server says of itself. @throws Refusal when it does not answer, or not with 200 */
 export async function checkHealth(url: string): Promise<void> {
   const response = await fetchHealth(url).catch(error => {
-    throw new CliError(`no answer from ${url}: ${error.code ?? error.message}`)
+    throw new CliError(`no response from ${url}: ${error.code ?? error.message}`)
   })
   const { status, reasons } = response.body
   process.stdout.write(`${[status, ...reasons].join(': ')}\n`)
@@ -23,7 +23,7 @@ function fetchHealth(
         resolve({ status: response.statusCode, body: body as { status: string; reasons: string[] } })
       }, reject)
     })
-    request.on('timeout', () => request.destroy(new Error(`silent for ${TIMEOUT_MS} ms`)))
+    request.on('timeout', () => request.destroy(new Error(`timed out after ${TIMEOUT_MS} ms`)))
     request.on('error', reject)
   })
 }

@@ -173,7 +173,7 @@ function readPublicUrl(reader: EnvReader): string | undefined {
     !url.username
   if (isOrigin) return url.origin
   reader.fail(
-    `PUBLIC_URL: got ${quoteUrlSafely(value)}, expects where people reach the site, as in https://lista.example`
+    `PUBLIC_URL: got ${quoteUrlSafely(value)}, expects the public URL of the site, as in https://lista.example`
   )
   return undefined
 }

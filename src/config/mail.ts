@@ -24,10 +24,10 @@ export function readMailConfig(reader: EnvReader, siteUrl: string | undefined): 
   if (url === undefined && sender === undefined) return undefined
   if (url === undefined) reader.fail(`SMTP_URL: missing, expects ${SMTP_URL_EXAMPLE}, as MAIL_FROM is set`)
   if (sender === undefined)
-    reader.fail(`MAIL_FROM: missing, expects whom mails are from, ${MAIL_FROM_EXAMPLE}, as SMTP_URL is set`)
+    reader.fail(`MAIL_FROM: missing, expects the sender address, ${MAIL_FROM_EXAMPLE}, as SMTP_URL is set`)
   if (reader.text('PUBLIC_URL') === undefined) {
     reader.fail(
-      'PUBLIC_URL: missing, expects where people reach the site, as in https://lista.example: mails have links'
+      'PUBLIC_URL: missing, expects the public URL of the site, as in https://lista.example, for the links in mails'
     )
   }
   const server = url === undefined ? undefined : readSmtpUrl(reader, url)
@@ -61,7 +61,7 @@ function readSmtpUrl(reader: EnvReader, raw: string): MailConfig['server'] | und
     return fail('its user or password holds a % that is not an escape, expects special characters as %XX')
   }
   if ((user === '') !== (pass === ''))
-    return fail(`has a user without a password, or the other way, expects ${SMTP_URL_EXAMPLE}`)
+    return fail(`has a user without a password, or the reverse, expects ${SMTP_URL_EXAMPLE}`)
   const secure = scheme.toLowerCase() === 'smtps'
   // URL drops port 80, the default of http.
   const port = url.port === '' && !rest.endsWith(':80') ? (secure ? 465 : 587) : Number(url.port || 80)

@@ -19,7 +19,7 @@ export function readOpenIdConfig(reader: EnvReader, siteUrl: string | undefined)
   const name = reader.text('OIDC_NAME')
   if (name !== undefined && (name.length > MAX_PROVIDER_NAME_LENGTH || /\p{C}/u.test(name))) {
     reader.fail(
-      `OIDC_NAME: got ${quoteValue(name)}, expects what people call the provider, up to ${MAX_PROVIDER_NAME_LENGTH} characters`
+      `OIDC_NAME: got ${quoteValue(name)}, expects the display name of the provider, up to ${MAX_PROVIDER_NAME_LENGTH} characters`
     )
   }
   const issuer = reader.text('OIDC_ISSUER')
@@ -32,7 +32,7 @@ export function readOpenIdConfig(reader: EnvReader, siteUrl: string | undefined)
   for (const name of missing) reader.fail(`${name}: missing, expects all of ${names.join(', ')}, or none`)
   if (reader.text('PUBLIC_URL') === undefined) {
     reader.fail(
-      'PUBLIC_URL: missing, expects where people reach the site: the provider of OIDC_ISSUER sends them back there'
+      'PUBLIC_URL: missing, expects the public URL of the site, to which the provider of OIDC_ISSUER redirects'
     )
   }
   const url = issuer === undefined ? undefined : readIssuer(reader, issuer)

@@ -32,7 +32,7 @@ const getErrorCode = (error: unknown) => (error as NodeJS.ErrnoException).code
 
 function getFilePath(folder: string, hash: string): string {
   // Never a path: what comes from outside is a hash or nothing.
-  if (!HASH_PATTERN.test(hash)) throw new Error('not a hash')
+  if (!HASH_PATTERN.test(hash)) throw new Error('invalid file hash')
   return join(folder, hash.slice(0, 2), hash)
 }
 
@@ -116,8 +116,7 @@ export function readStoredFile(folder: string, hash: string, isShared: boolean):
     return undefined
   }
   // A disk that gives back something else must not pass for the picture.
-  if (hashContent(content) !== hash)
-    throw Object.assign(new Error('a file is not what its name says'), { code: 'EDAMAGED' })
+  if (hashContent(content) !== hash) throw Object.assign(new Error('file checksum mismatch'), { code: 'EDAMAGED' })
   return content
 }
 
@@ -186,7 +185,7 @@ export function finishFileSweep(
 }
 
 const getMarkerPath = (folder: string, id: string): string => {
-  if (!/^[\w-]{1,43}$/.test(id)) throw new Error('not a mark')
+  if (!/^[\w-]{1,43}$/.test(id)) throw new Error('invalid marker id')
   return join(folder, MARKER_FOLDER, id)
 }
 

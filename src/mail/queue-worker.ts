@@ -86,7 +86,7 @@ export function startMailWorker({ store, serverState, mail: config, log }: MailW
     const fields = { mail: row.id, kind: row.kind, account: row.accountId }
     if (Date.now() - row.queuedAt >= MAX_MAIL_AGE_MS) {
       await db.withRetry(() => store.mails.remove(db, row.id))
-      return log('warn', { ...fields, reason: 'rate limit' }, 'a mail was given up')
+      return log('warn', { ...fields, reason: 'rate limit' }, 'mail dropped after the retry period')
     }
     await mergeDuplicateMails(store, db, row)
     await db.withRetry(() => store.mails.reschedule(db, row, { dueAt, tries: row.tries - 1 }))
@@ -95,7 +95,7 @@ export function startMailWorker({ store, serverState, mail: config, log }: MailW
 
   const sendAndLogErrors = (claimed: ClaimedMail): Promise<void> =>
     sendClaimed(claimed).catch(error =>
-      log('warn', { mail: claimed.row.id, err: error }, 'what became of a mail was not saved: it will be sent again')
+      log('warn', { mail: claimed.row.id, err: error }, 'failed to record mail status, the mail will be sent again')
     )
 
   const sendClaimed = async ({ row, name, address }: ClaimedMail): Promise<void> => {
@@ -112,16 +112,24 @@ export function startMailWorker({ store, serverState, mail: config, log }: MailW
       })
       const signal = AbortSignal.any([shutdown.signal, AbortSignal.timeout(SEND_TIMEOUT_MS)])
       await send(rendered, { id: row.id, to: { name: toSafeRecipientName(name), address } }, signal)
-      log('info', fields, 'a mail was sent')
+      log('info', fields, 'mail sent')
     } catch (error) {
       if (shutdown.signal.aborted) return void (await scheduleRetry(0, row.tries - 1))
       const { isUndeliverable, logFields } = classifySmtpError(error)
       if (!isUndeliverable && Date.now() - row.queuedAt < MAX_MAIL_AGE_MS) {
         const waitMs = getRetryDelayMs(row.tries)
-        log('warn', { ...fields, ...logFields, waitSeconds: Math.round(waitMs / 1000) }, 'a mail was not sent yet')
+        log(
+          'warn',
+          { ...fields, ...logFields, waitSeconds: Math.round(waitMs / 1000) },
+          'mail delivery failed, will retry'
+        )
         return void (await scheduleRetry(waitMs, row.tries))
       }
-      log('warn', { ...fields, ...logFields }, isUndeliverable ? 'a mail was refused' : 'a mail was given up')
+      log(
+        'warn',
+        { ...fields, ...logFields },
+        isUndeliverable ? 'mail rejected, recipient undeliverable' : 'mail dropped after the retry period'
+      )
     }
     // Retried until the claim ends, as another server would then send the mail again.
     const db = store.createJobSession('mail', row.dueAt - Date.now())
@@ -130,11 +138,7 @@ export function startMailWorker({ store, serverState, mail: config, log }: MailW
 
   // An outage (an AppError) has its own lines in the log.
   const logQueueError = (error: unknown) =>
-    log(
-      error instanceof AppError ? 'debug' : 'warn',
-      { err: error },
-      'the mails to be sent could not be read or written'
-    )
+    log(error instanceof AppError ? 'debug' : 'warn', { err: error }, 'failed to access the mail queue')
 
   /** Whether there may be more. */
   const sendDue = async (): Promise<boolean> => {

@@ -23,7 +23,7 @@ export class UnsupportedAuthError extends Error {
 export class Rollback<R = unknown> extends Error {
   readonly outcome: R
   constructor(outcome: R) {
-    super('called off')
+    super('transaction rolled back')
     this.name = 'CalledOff'
     this.outcome = outcome
   }

@@ -26,14 +26,17 @@ interface PageCase {
 }
 
 const publicPages: PageCase[] = [
-  { name: 'the start', open: page => page.goto('/') },
-  { name: 'a refused login', open: page => logIn(page, { email: 'ana@example.org', password: 'não é esta' }) },
-  { name: 'a refused sign-up', open: page => signUp(page, { ...newAccount(), email: 'ana', password: '' }) },
-  { name: 'a forgotten password', open: page => page.goto('/recuperar') },
-  { name: 'this server', open: page => page.goto('/servidor') },
-  { name: 'the cluster', open: page => page.goto('/cluster') },
-  { name: 'the API', open: page => page.goto('/api') },
-  { name: 'a page that does not exist', open: page => page.goto('/nada') }
+  { name: 'the home page', open: page => page.goto('/') },
+  {
+    name: 'the login form with an error',
+    open: page => logIn(page, { email: 'ana@example.org', password: 'não é esta' })
+  },
+  { name: 'the sign-up form with errors', open: page => signUp(page, { ...newAccount(), email: 'ana', password: '' }) },
+  { name: 'the forgotten-password page', open: page => page.goto('/recuperar') },
+  { name: 'the server page', open: page => page.goto('/servidor') },
+  { name: 'the cluster page', open: page => page.goto('/cluster') },
+  { name: 'the API documentation', open: page => page.goto('/api') },
+  { name: 'the 404 page', open: page => page.goto('/nada') }
 ]
 
 async function openInvalidItemForm(page: Page): Promise<void> {
@@ -55,17 +58,17 @@ async function previewImport(page: Page, file: { name: string; mimeType: string;
 
 const authenticatedPages: PageCase[] = [
   { name: 'the empty list', open: page => page.goto('/carrinho/') },
-  { name: 'an item with a field for each thing', open: page => page.goto('/carrinho/novo') },
-  { name: 'a refused item', open: openInvalidItemForm },
+  { name: 'the detailed add-item form', open: page => page.goto('/carrinho/novo') },
+  { name: 'the add-item form with errors', open: openInvalidItemForm },
   {
-    name: 'the menu of a list',
+    name: 'the list menu',
     async open(page) {
       await page.goto('/carrinho/')
       await page.locator('.menu summary').click()
     }
   },
   {
-    name: 'the list',
+    name: 'the list with items',
     async open(page) {
       for (const [type, quantity, shop] of [
         ['Pão', '1', 'Padaria'],
@@ -78,7 +81,7 @@ const authenticatedPages: PageCase[] = [
     }
   },
   {
-    name: 'an expired form',
+    name: 'the expired-form page',
     withoutScript: true,
     async open(page) {
       await page.goto('/carrinho/novo')
@@ -87,7 +90,7 @@ const authenticatedPages: PageCase[] = [
     }
   },
   {
-    name: 'a refused password',
+    name: 'the password form with errors',
     async open(page) {
       await page.goto('/conta')
       await page.locator('#password summary').click()
@@ -96,7 +99,7 @@ const authenticatedPages: PageCase[] = [
     }
   },
   {
-    name: 'a refused change of name and e-mail',
+    name: 'the name and e-mail form with errors',
     async open(page) {
       await page.goto('/conta')
       await page.getByText(translate('account.identity.title'), { exact: true }).click()
@@ -105,15 +108,15 @@ const authenticatedPages: PageCase[] = [
     }
   },
   {
-    name: 'what was found',
+    name: 'the search results page',
     async open(page) {
       await page.goto('/procurar?q=p%C3%A3o')
       await page.getByRole('heading', { level: 2 }).waitFor()
     }
   },
-  { name: 'all lists', open: page => page.goto('/listas/') },
+  { name: 'the lists page', open: page => page.goto('/listas/') },
   {
-    name: 'a refused new list',
+    name: 'the new-list form with an error',
     async open(page) {
       await page.goto('/listas/')
       await page.getByRole('button', { name: translate('lists.make') }).click()
@@ -121,7 +124,7 @@ const authenticatedPages: PageCase[] = [
     }
   },
   {
-    name: 'lists of every kind',
+    name: 'the lists page with archived, deleted and template lists',
     async open(page) {
       for (const [name, actionKey] of [
         [longWord.slice(0, 80), undefined],
@@ -141,9 +144,9 @@ const authenticatedPages: PageCase[] = [
       await page.goto('/listas/')
     }
   },
-  { name: 'bringing lists along', open: page => page.goto('/listas/importar') },
+  { name: 'the import page', open: page => page.goto('/listas/importar') },
   {
-    name: 'what a file becomes',
+    name: 'the import preview',
     async open(page) {
       const csv = `Artigo;Quantidade;Loja\n${longWord};1.500;${longWord}\n;3;\nAzeite;muito;Mercado\n`
       await previewImport(page, { name: 'Natal.csv', mimeType: 'text/csv', buffer: Buffer.from(csv) })
@@ -152,7 +155,7 @@ const authenticatedPages: PageCase[] = [
     }
   },
   {
-    name: 'a refused file of lists',
+    name: 'the import page with an error',
     async open(page) {
       await previewImport(page, {
         name: 'a.pdf',
@@ -162,20 +165,20 @@ const authenticatedPages: PageCase[] = [
       await page.locator('[aria-invalid]').first().waitFor()
     }
   },
-  { name: 'who uses a list', open: page => page.goto('/carrinho/partilhar') },
-  { name: 'a link for guests', open: createGuestLink },
+  { name: 'the sharing page', open: page => page.goto('/carrinho/partilhar') },
+  { name: 'the page with a new guest link', open: createGuestLink },
   {
-    name: 'a guest’s page',
+    name: 'the guest view',
     async open(page) {
       await createGuestLink(page)
       await page.getByRole('link', { name: translate('invitation.open') }).click()
       await page.locator('guest-list:defined').waitFor()
     }
   },
-  { name: 'the options of a list', open: page => page.goto('/carrinho/opcoes') },
-  { name: 'moving items', open: page => page.goto('/carrinho/mover') },
+  { name: 'the list options page', open: page => page.goto('/carrinho/opcoes') },
+  { name: 'the move-items page', open: page => page.goto('/carrinho/mover') },
   {
-    name: 'a refused move',
+    name: 'the move-items page with an error',
     async open(page) {
       await page.goto('/carrinho/mover')
       await page.getByRole('button', { name: translate('move.move') }).click()
@@ -183,7 +186,7 @@ const authenticatedPages: PageCase[] = [
     }
   },
   {
-    name: 'what was ticked before a login',
+    name: 'the pending-ticks page',
     async open(page) {
       await page.goto('/carrinho/')
       const id = await page.locator('#items li').first().getAttribute('data-item')
@@ -191,14 +194,14 @@ const authenticatedPages: PageCase[] = [
       await page.getByText(translate('pending.text')).waitFor()
     }
   },
-  { name: 'what changed', open: page => page.goto('/carrinho/historico') },
-  { name: 'the list as it was', open: page => page.goto('/carrinho/historico/2') },
-  { name: 'the list to print', open: page => page.goto('/carrinho/imprimir') },
-  { name: 'the list as text', open: page => page.goto('/carrinho/texto') },
-  { name: 'the shops in order', open: page => page.goto('/lojas') },
-  { name: 'the order in a shop', open: page => page.goto('/lojas?loja=Mercado') },
+  { name: 'the history page', open: page => page.goto('/carrinho/historico') },
+  { name: 'a snapshot of the list', open: page => page.goto('/carrinho/historico/2') },
+  { name: 'the print view', open: page => page.goto('/carrinho/imprimir') },
+  { name: 'the text view', open: page => page.goto('/carrinho/texto') },
+  { name: 'the shop order page', open: page => page.goto('/lojas') },
+  { name: 'the item order page of a shop', open: page => page.goto('/lojas?loja=Mercado') },
   {
-    name: 'an item that is changed',
+    name: 'the edit-item page',
     async open(page) {
       await page.goto('/carrinho/')
       await page.locator('#items li > button').first().click()
@@ -207,7 +210,7 @@ const authenticatedPages: PageCase[] = [
     }
   },
   {
-    name: 'what can be done with an item',
+    name: 'the item panel',
     async open(page) {
       await page.goto('/carrinho/')
       await page.locator('#items li > button').last().click()
@@ -215,7 +218,7 @@ const authenticatedPages: PageCase[] = [
     }
   },
   {
-    name: 'an item without scripts',
+    name: 'the item page without JavaScript',
     withoutScript: true,
     async open(page) {
       await page.goto('/carrinho/')
@@ -223,10 +226,10 @@ const authenticatedPages: PageCase[] = [
       await page.waitForURL(/artigo/)
     }
   },
-  { name: 'what was bought before', open: page => page.goto('/carrinho/habituais') },
-  { name: 'the tokens for programs', open: page => page.goto('/conta/tokens') },
+  { name: 'the suggestions page', open: page => page.goto('/carrinho/habituais') },
+  { name: 'the API tokens page', open: page => page.goto('/conta/tokens') },
   {
-    name: 'a token that was just made',
+    name: 'the page with a new API token',
     async open(page, { password }) {
       await page.goto('/conta/tokens')
       await page.getByLabel(translate('label.name')).fill('despensa')
@@ -235,16 +238,16 @@ const authenticatedPages: PageCase[] = [
       await page.getByLabel(translate('tokens.shown.label')).waitFor()
     }
   },
-  { name: 'the question before deleting the account', open: page => page.goto('/conta/apagar') },
+  { name: 'the delete-account confirmation', open: page => page.goto('/conta/apagar') },
   {
-    name: 'a refused deletion of the account',
+    name: 'the delete-account form with an error',
     async open(page) {
       await page.goto('/conta/apagar')
       await page.getByRole('button', { name: translate('leave.submit') }).click()
       await page.locator('[aria-invalid]').first().waitFor()
     }
   },
-  { name: 'the question before logging out', open: page => page.goto('/logout') }
+  { name: 'the logout confirmation', open: page => page.goto('/logout') }
 ]
 
 async function checkPage(page: Page, account: Account, { withoutScript = false, open }: PageCase): Promise<void> {
@@ -277,8 +280,8 @@ describe('every page', BROWSER_SUITE_OPTIONS, () => {
   const site = sharedBrowserSite()
 
   for (const [audience, cases] of [
-    ['a visitor', publicPages],
-    ['a customer', authenticatedPages]
+    ['an anonymous user', publicPages],
+    ['a signed-in user', authenticatedPages]
   ] as const) {
     test(`${audience} has pages without errors that fit a phone`, async t => {
       const client = cases === authenticatedPages ? await signUpClient(t, site.server) : undefined
@@ -310,7 +313,7 @@ describe('every page', BROWSER_SUITE_OPTIONS, () => {
       })
       await page.goto(path, { waitUntil: 'networkidle' })
       assert.ok(bytes > 5_000 && bytes < 36_000, `${path}: ${bytes} bytes`)
-      assert.ok(responses.length > 3, 'styles and scripts are files of their own')
+      assert.ok(responses.length > 3, 'styles and scripts are separate files')
       for (const [type, caching] of responses) {
         if (['document', 'eventsource'].includes(type)) assert.equal(caching, 'no-store')
         else assert.match(caching, /max-age=31536000, immutable/)

@@ -23,7 +23,9 @@ export const translate = getTranslatorForLanguage('pt')
 /** Why there is no browser to test with; undefined when there is one. */
 const skipWithoutChromium = () =>
   skipUnlessInCi(
-    process.env.CARRINHO_TEST_CHROMIUM ? undefined : 'there is no Chromium, or npm test did not start this'
+    process.env.CARRINHO_TEST_CHROMIUM
+      ? undefined
+      : 'Chromium is not installed, or the tests were not started with npm test'
   )
 
 /** Most of a test is waiting for the browser: several at a time, each in a window of its own. */
@@ -110,7 +112,7 @@ export async function openPage(
   context.on('weberror', error => problems.push(`script: ${error.error()}`))
   context.on('request', request => {
     const isAllowedOrigin = [baseURL, externalOrigin].some(site => request.url().startsWith(`${site}/`))
-    if (!isAllowedOrigin) problems.push(`asked another host: ${request.url()}`)
+    if (!isAllowedOrigin) problems.push(`request to another host: ${request.url()}`)
   })
   context.on('response', response => {
     if (response.status() >= 400 && !['document', 'fetch', 'eventsource'].includes(response.request().resourceType())) {
@@ -383,7 +385,7 @@ export const expectOutboxDrained = (page: Page, timeoutMs?: number): Promise<voi
   eventually(
     async () => {
       const count = await page.evaluate(`(async () => {
-      // To open what is not there would make it.
+      // Opening a database that does not exist would create it.
       if (!(await indexedDB.databases()).some(({ name }) => name === 'carrinho')) return 0
       const ask = request => new Promise((resolve, reject) => {
         request.onsuccess = () => resolve(request.result)
@@ -392,7 +394,7 @@ export const expectOutboxDrained = (page: Page, timeoutMs?: number): Promise<voi
       const database = await ask(indexedDB.open('carrinho'))
       const entries = await ask(database.transaction('entries').objectStore('entries').getAll())
       database.close()
-      // Those that were refused are told until somebody has read it.
+      // Rejected entries stay until the user has read the notice.
       return entries.filter(({ refusal }) => refusal === undefined).length
     })()`)
       assert.equal(count, 0)

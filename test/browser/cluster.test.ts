@@ -87,7 +87,7 @@ describe('the page for demonstrations', BROWSER_SUITE_OPTIONS, () => {
     const lengths = faults.map(text => Number(text.replace(/ms.*/, '').replace(/\D/g, '')))
     assert.ok(
       lengths.every(ms => ms < 60_000),
-      `a pause is no gap: ${faults.join('; ')}`
+      `a pause must not count as a gap: ${faults.join('; ')}`
     )
   })
 

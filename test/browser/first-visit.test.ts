@@ -48,8 +48,12 @@ describe('a first visit', BROWSER_SUITE_OPTIONS, () => {
     for (const [n, { bytes }] of visits.entries())
       assert.ok(bytes > 2_000 && bytes < MAX_TRANSFER_BYTES, `${n}: ${bytes} bytes`)
     const [first = [], second] = visits.map(({ files }) => files.filter(file => file.includes('/static/')))
-    assert.equal(first.filter(file => STYLES.test(file)).length, 1, 'once, though it is named twice')
-    assert.ok(!first.some(file => MORPH.test(file)), 'fetched before anything was done')
+    assert.equal(
+      first.filter(file => STYLES.test(file)).length,
+      1,
+      'the style sheet is linked twice but must be fetched once'
+    )
+    assert.ok(!first.some(file => MORPH.test(file)), 'the morph script was fetched before any interaction')
     assert.deepEqual(second, [])
   })
 

@@ -72,7 +72,7 @@ describe('the list in a browser', BROWSER_SUITE_OPTIONS, () => {
     await quantityButton(page, 'Sal').focus()
     await refreshList(page)
     await expectListRows(page, ['5 Massa Mercado', '5 Arroz Mercado', '5 Sal Mercado'])
-    assert.ok(await salt.evaluate(row => 'isMarked' in row), 'the row is another one')
+    assert.ok(await salt.evaluate(row => 'isMarked' in row), 'the row element was replaced')
     await expectFocus(quantityButton(page, 'Sal'))
   })
 
@@ -341,9 +341,9 @@ describe('the list in a browser', BROWSER_SUITE_OPTIONS, () => {
 
   for (const [size, percent, height] of [
     ['a narrow phone', 100, 740],
-    ['one whose keyboard is open', 100, 400],
-    ['one with text of twice the size', 200, 740],
-    ['one with both', 200, 400]
+    ['a phone with its keyboard open', 100, 400],
+    ['a phone at 200% text size', 200, 740],
+    ['a phone with its keyboard open at 200% text size', 200, 400]
   ] as const) {
     test(`what is said on ${size} fits, covers no control, and rows can be scrolled clear of it`, async t => {
       const items = Array.from({ length: 12 }, (_, n) => ({ tipo: `Artigo ${n}` }))
@@ -370,8 +370,8 @@ describe('the list in a browser', BROWSER_SUITE_OPTIONS, () => {
             inner.left >= note.left && inner.right <= note.right && inner.top >= note.top && inner.bottom <= note.bottom
           assert.ok(isInside, `“${line}”: ${JSON.stringify(boxes)}`)
         }
-        assert.ok(words.left - note.left >= 12 && note.right - words.right >= 4, 'not at the edge')
-        assert.ok(words.right <= undo.left || words.bottom <= undo.top, 'the button is not on the words')
+        assert.ok(words.left - note.left >= 12 && note.right - words.right >= 4, 'the text has a margin')
+        assert.ok(words.right <= undo.left || words.bottom <= undo.top, 'the button does not overlap the text')
         assert.ok(undo.width >= 44 && undo.height >= 44, JSON.stringify(undo))
         assert.ok(note.bottom <= height, JSON.stringify(note))
         await page.evaluate('scrollTo(0, document.body.scrollHeight)')
@@ -464,7 +464,7 @@ async function expectFieldError(field: Locator, message: string): Promise<void> 
   await field.and(field.page().locator('[aria-invalid="true"]')).waitFor()
   const ids = (await field.getAttribute('aria-describedby'))?.split(' ') ?? []
   const texts = await Promise.all(ids.map(id => field.page().locator(`#${id}`).textContent()))
-  assert.ok(texts.includes(message), `${JSON.stringify(texts)} does not say ${message}`)
+  assert.ok(texts.includes(message), `${JSON.stringify(texts)} does not include ${message}`)
 }
 
 const outlineWidth = (element: Locator): Promise<string> =>

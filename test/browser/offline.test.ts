@@ -287,7 +287,7 @@ describe('without a signal', BROWSER_SUITE_OPTIONS, () => {
       const isLastPageCached = await page.evaluate(
         "caches.match('/carrinho/?pagina=3').then(kept => kept !== undefined)"
       )
-      assert.ok(isLastPageCached, 'the last page is kept')
+      assert.ok(isLastPageCached, 'the last page is cached')
     })
     await proxy.cut()
     await page.locator('nav.pages a[rel="next"]').click()

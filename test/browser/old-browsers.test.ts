@@ -134,7 +134,7 @@ describe('what is delivered', () => {
       for (const { value } of tokenizer(text, { ecmaVersion: MAX_ECMA_VERSION, sourceType: 'module' }) as Iterable<
         Node & { value?: { pattern?: string } }
       >) {
-        assert.doesNotMatch(value?.pattern ?? '', /\(\?<[=!]/, `${name}: Safari looks behind from 16.4 on`)
+        assert.doesNotMatch(value?.pattern ?? '', /\(\?<[=!]/, `${name}: Safari supports lookbehind only from 16.4`)
       }
     }
   })

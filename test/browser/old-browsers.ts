@@ -104,7 +104,7 @@ export function findUnsupportedCss(css: string): string[] {
     const part = text.trim()
     if (end === '{') {
       if (blocks.length > 0 && !part.startsWith('@') && !/^(from|to|[\d.]+%)/.test(part) && blocks.at(-1)?.size) {
-        found.push(`a rule inside of a rule: ${part}`)
+        found.push(`nested rule: ${part}`)
       }
       const [, rule] = /^@([\w-]+)/.exec(part) ?? []
       if (rule && isUnsupportedAt(bcd.css['at-rules'], rule)) found.push(`@${rule}`)

@@ -35,14 +35,14 @@ describe('a tab that was open while the site was updated', BROWSER_SUITE_OPTIONS
     // At once, as three seconds after the last tap it fetches the list.
     for (const [behaviour, taps, expected] of [
       [
-        'ticks, counts and adds',
+        'ticks, changes quantities and adds items',
         `tap('Leite', '.more'); tap('Leite', '.more'); tap('Leite', '.less'); tap('Pão', 'input')
        document.querySelector('#f-entry').value = '2 kg peras'
        document.querySelector('#quick .send').click()`,
         ['6 Leite', '5 Pão', '2 peras']
       ],
-      ['clears the basket', `document.querySelector('.clear').click()`, ['5 Leite']],
-      ['deletes', `tap('Leite', '.x')`, ['✓ 5 Pão']]
+      ['clears ticked items', `document.querySelector('.clear').click()`, ['5 Leite']],
+      ['removes an item', `tap('Leite', '.x')`, ['✓ 5 Pão']]
     ] as const) {
       test(`of ${commit} ${behaviour}, and then loads the page of today`, async t => {
         const { client, page } = await open(t, commit)
@@ -81,7 +81,7 @@ describe('a tab that was open while the site was updated', BROWSER_SUITE_OPTIONS
       .evaluate(script => script.setAttribute('src', '/static/app.EARLIER1.js'))
     const expectNoReload = async () => {
       for (let attempt = 1; attempt <= 2; attempt++) await page.waitForResponse('**/carrinho/')
-      assert.ok(await isWindowMarked(page), 'the page was loaded again')
+      assert.ok(await isWindowMarked(page), 'the page was reloaded')
     }
 
     await client.addItem({ tipo: 'Sal' })

@@ -67,7 +67,7 @@ describe('pictures in a browser', BROWSER_SUITE_OPTIONS, () => {
     await page.getByText(translate('flash.pictureAdded')).waitFor()
     assert.ok(await isShown(page))
     // Chromium hands over no file that it sends from memory: then the server's own test tells.
-    if (sent) assert.ok(!sent.includes('Telefone') && !sent.includes('Exif'), 'nothing of it leaves the phone')
+    if (sent) assert.ok(!sent.includes('Telefone') && !sent.includes('Exif'), 'no EXIF data is uploaded')
     assert.deepEqual(await findAxeViolations(page), [])
     assert.deepEqual(await findOverflowingElements(page), [])
 

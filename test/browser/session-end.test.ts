@@ -52,7 +52,7 @@ describe('a session that ends while the list is open', BROWSER_SUITE_OPTIONS, ()
       press('Pão', amount, '.panel .bad')
     }`)
     await expectLoginWithPendingChanges(page)
-    assert.equal(logins.length, 1, 'each refusal led to the login anew')
+    assert.equal(logins.length, 1, 'the page must navigate to the login only once')
     await client.login(client.account)
     await expectSavedItems(client, ['5 Leite', '5 Ovos', '5 Pão', '5 Sal'])
     await submitLoginForm(page, client.account)
@@ -114,7 +114,7 @@ describe('a session that ends while the list is open', BROWSER_SUITE_OPTIONS, ()
     assert.deepEqual(
       postedUrls.map(url => new URL(url).pathname),
       [`/listas/${await page.locator('item-list').getAttribute('list')}/marcar`],
-      'its own tick alone'
+      "only the second account's own tick is sent"
     )
     await clearSession(page)
     await page.goto('/login?next=/carrinho/')

@@ -38,7 +38,7 @@ describe('a list that is sent or printed', BROWSER_SUITE_OPTIONS, () => {
       assert.equal(
         await page.getByRole('button', { name: translate('text.js.share') }).count(),
         0,
-        'there is no other app'
+        'no share button without the Web Share API'
       )
       const text = await page.getByRole('textbox').inputValue()
       await page.getByRole('button', { name: translate('text.js.copy') }).click()

@@ -61,7 +61,7 @@ describe('a shared computer', BROWSER_SUITE_OPTIONS, () => {
     proxy.intercept()
     await expectSentSummary(page, 1)
     await expectSavedItems(client, MILK_TICKED)
-    page.on('dialog', () => assert.fail('nothing waits, but the page asks'))
+    page.on('dialog', () => assert.fail('the page prompts although nothing is pending'))
     await page.reload()
   })
 

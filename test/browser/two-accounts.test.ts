@@ -121,7 +121,7 @@ describe('a browser that two people use', BROWSER_SUITE_OPTIONS, () => {
     await expectBothTicksSaved(page, ana, bea)
     const unauthorised = writes.filter(({ status }) => status === 401)
     // None, where the page found out as it asked for the list.
-    assert.ok(unauthorised.length <= 1, 'it is not asked again and again')
+    assert.ok(unauthorised.length <= 1, 'a write is not retried after a 401')
   })
 
   test('keeps them while the other is signed in, does nothing of them for that one, and says that they wait', async t => {

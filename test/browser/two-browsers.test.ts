@@ -38,7 +38,7 @@ const randomActionsScript = (namePrefix: string, seed: number) => `(async () => 
     const undo = document.querySelector('toast-region .undo:not([aria-disabled="true"])')
     if (!row || (chance < 0.25 && field.value === '')) {
       added += 1
-      // In letters: a number would be a quantity.
+      // Encode the counter as letters, because a number would be parsed as a quantity.
       field.value = '${namePrefix} ' + added.toString(2).replace(/0/g, 'a').replace(/1/g, 'e')
       field.form.requestSubmit()
     } else if (chance < 0.6) row.querySelector('input[name="done"]').click()
@@ -139,7 +139,7 @@ describe('two browsers', { skip: BROWSER_SUITE_OPTIONS.skip || (skipWithoutHapro
         assert.deepEqual(
           acknowledged.sort((a, b) => a - b),
           expectedChanges.map(({ version }) => Number(version)).sort((a, b) => a - b),
-          'each change was told to who made it, to nobody else, and each that was told is there'
+          'each change was acknowledged to exactly one page, and each acknowledged change exists'
         )
       })
       for (const { page } of browsers) await page.context().close()

@@ -134,7 +134,7 @@ describe('the list with a bad signal', BROWSER_SUITE_OPTIONS, () => {
   })
 
   for (const javaScriptEnabled of [true, false]) {
-    const titleSuffix = javaScriptEnabled ? '' : ' without scripts'
+    const titleSuffix = javaScriptEnabled ? '' : ' without JavaScript'
 
     test(`signed out meanwhile${titleSuffix}, what was typed is not lost`, async t => {
       const { page, client } = await openList(t, site, { javaScriptEnabled })

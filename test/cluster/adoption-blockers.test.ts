@@ -15,12 +15,12 @@ import {
 const blockers: Record<'mariadb' | 'postgres', { title: string; tables: string[]; message: RegExp }[]> = {
   mariadb: [
     {
-      title: 'a column that must have a value',
+      title: 'an extra required column',
       tables: [...legacyMysqlTables(), 'alter table clientes add nif char(9) not null'],
       message: /clientes\.nif/
     },
     {
-      title: 'a guide column missing',
+      title: 'a missing legacy column',
       tables: [...legacyMysqlTables(), 'alter table clientes drop nome'],
       message: /no column nome.*add column/
     },
@@ -30,12 +30,12 @@ const blockers: Record<'mariadb' | 'postgres', { title: string; tables: string[]
       message: /clientes\.nome is a generated column/
     },
     {
-      title: 'ids at their end',
+      title: 'an id at the 32-bit limit',
       tables: [...legacyMysqlTables(), "insert into clientes values (2147483647, 'Fim', 'fim@example.org', 'x')"],
       message: /used up its ids/
     },
     {
-      title: 'ids beyond their end',
+      title: 'an id above the 32-bit limit',
       tables: [
         ...legacyMysqlTables('', 'bigint primary key auto_increment'),
         "insert into compras values (9007199254740993, 1, 'x', 1, 'y')"
@@ -43,29 +43,29 @@ const blockers: Record<'mariadb' | 'postgres', { title: string; tables: string[]
       message: /compras has used up/
     },
     {
-      title: 'a counter at its end',
+      title: 'auto_increment at the 32-bit limit',
       tables: [...legacyMysqlTables(), 'alter table compras auto_increment = 2147483647'],
       message: /compras has used up/
     },
     {
-      title: 'ids twice',
+      title: 'duplicate ids',
       tables: [...legacyMysqlTables('', 'int'), legacyRowInserts[0] ?? ''],
       message: /clientes\.id_cliente has 2 row/
     },
     {
-      title: 'ids that are no numbers',
+      title: 'non-numeric ids',
       tables: ['create table clientes (id_cliente char(36) primary key, nome text, email text, password text)'],
       message: /clientes\.id_cliente has the type char/
     },
     {
-      title: 'another primary key',
+      title: 'a different primary key',
       tables: [
         'create table clientes (id_cliente int, nome varchar(99), email varchar(99) primary key, password text)'
       ],
       message: /primary key \(email\)/
     },
     {
-      title: 'numbers that are none',
+      title: 'non-numeric quantities',
       tables: [
         ...legacyMysqlTables(),
         'alter table compras modify quantidade varchar(20)',
@@ -74,12 +74,12 @@ const blockers: Record<'mariadb' | 'postgres', { title: string; tables: string[]
       message: /compras\.quantidade .*1 row/
     },
     {
-      title: 'bytes for text',
+      title: 'a binary column in place of text',
       tables: [...legacyMysqlTables(), 'alter table clientes modify password varbinary(255)'],
       message: /clientes\.password holds bytes/
     },
     {
-      title: 'a view',
+      title: 'a view in place of a table',
       tables: [
         'create table c2 (id_cliente int, nome text, email text, password text)',
         'create view clientes as select * from c2'
@@ -87,7 +87,7 @@ const blockers: Record<'mariadb' | 'postgres', { title: string; tables: string[]
       message: /clientes is no table/
     },
     {
-      title: 'sessions of another program',
+      title: 'the sessions table of another application',
       tables: [
         ...legacyMysqlTables(),
         'create table sessions (id int primary key, session_id varchar(255), data blob)'
@@ -95,17 +95,17 @@ const blockers: Record<'mariadb' | 'postgres', { title: string; tables: string[]
       message: /table sessions of another program/
     },
     {
-      title: 'migrations of another program',
+      title: 'the schema_migrations table of another application',
       tables: [...legacyMysqlTables(), 'create table schema_migrations (version varchar(255) primary key)'],
       message: /table schema_migrations of another program/
     },
     {
-      title: 'capitals in the name',
+      title: 'a capitalised table name',
       tables: ['create table Clientes (id_cliente int primary key)'],
       message: /table Clientes.*rename to `clientes`/
     },
     {
-      title: 'a unique index that another table needs',
+      title: 'a unique index that a foreign key depends on',
       tables: [
         ...legacyMysqlTables(),
         'alter table clientes add unique index by_email (email)',
@@ -116,7 +116,7 @@ const blockers: Record<'mariadb' | 'postgres', { title: string; tables: string[]
   ],
   postgres: [
     {
-      title: 'a column that must have a value',
+      title: 'an extra required column',
       tables: [
         ...legacyPostgresTables(),
         'alter table clientes add nif char(9)',
@@ -126,12 +126,12 @@ const blockers: Record<'mariadb' | 'postgres', { title: string; tables: string[]
       message: /clientes\.nif/
     },
     {
-      title: 'a guide column missing',
+      title: 'a missing legacy column',
       tables: [...legacyPostgresTables(), 'alter table clientes drop nome'],
       message: /no column nome.*add column/
     },
     {
-      title: 'a column in capitals',
+      title: 'a capitalised column name',
       tables: [...legacyPostgresTables(), 'alter table clientes rename nome to "Nome"'],
       message: /rename column "Nome" to "nome"/
     },
@@ -144,17 +144,17 @@ const blockers: Record<'mariadb' | 'postgres', { title: string; tables: string[]
       message: /clientes\.nome is a generated column/
     },
     {
-      title: 'ids at their end',
+      title: 'an id at the 32-bit limit',
       tables: [...legacyPostgresTables(), "insert into clientes values (2147483647, 'Fim', 'fim@example.org', 'x')"],
       message: /used up its ids/
     },
     {
-      title: 'a counter at its end',
+      title: 'a sequence at the 32-bit limit',
       tables: [...legacyPostgresTables(), "select setval('compras_id_compras_seq', 2147483647)"],
       message: /compras has used up/
     },
     {
-      title: 'ids twice',
+      title: 'duplicate ids',
       tables: [
         ...legacyPostgresTables('integer').map(line => line.replace(' references clientes', '')),
         legacyRowInserts[0] ?? ''
@@ -162,12 +162,12 @@ const blockers: Record<'mariadb' | 'postgres', { title: string; tables: string[]
       message: /clientes\.id_cliente has 2 row/
     },
     {
-      title: 'ids that are no numbers',
+      title: 'non-numeric ids',
       tables: ['create table clientes (id_cliente uuid primary key, nome text, email text, password text)'],
       message: /id_cliente has the type uuid/
     },
     {
-      title: 'numbers that are none',
+      title: 'non-numeric quantities',
       tables: [
         ...legacyPostgresTables('serial primary key', 'text', 'text'),
         "insert into compras values (20, 1, 'x', 'uma dúzia', 'y')"
@@ -175,22 +175,22 @@ const blockers: Record<'mariadb' | 'postgres', { title: string; tables: string[]
       message: /compras\.quantidade .*1 row/
     },
     {
-      title: 'bytes for text',
+      title: 'a binary column in place of text',
       tables: ['create table clientes (id_cliente serial primary key, nome text, email text, password bytea)'],
       message: /clientes\.password holds bytes/
     },
     {
-      title: 'a view',
+      title: 'a view in place of a table',
       tables: ["create view clientes as select 1 as id_cliente, 'x' as nome, 'y' as email, 'z' as password"],
       message: /clientes is no table/
     },
     {
-      title: 'sessions of another program',
+      title: 'the sessions table of another application',
       tables: ['create table sessions (id serial primary key, session_id text, data bytea)'],
       message: /table sessions of another program/
     },
     {
-      title: 'a schema that is not looked at',
+      title: 'tables in a schema outside the search_path',
       tables: [
         'create schema lista',
         'set search_path = lista',
@@ -199,7 +199,7 @@ const blockers: Record<'mariadb' | 'postgres', { title: string; tables: string[]
       message: /schema lista.*set search_path = "lista"/
     },
     {
-      title: 'a unique constraint that another table needs',
+      title: 'a unique constraint that a foreign key depends on',
       tables: [
         ...legacyPostgresTables(),
         'alter table clientes add constraint by_email unique (email)',
@@ -247,7 +247,7 @@ forEachEngine(
         assert.doesNotMatch(stderr, /^\s+at /m)
       }
       await database.query("alter table clientes add column password varchar(255) not null default ''")
-      assert.match(await runMigrateCommand(database), /^mended: .*(MyISAM|counter)/)
+      assert.match(await runMigrateCommand(database), /^repaired: .*(MyISAM|counter)/)
       const status = await runCli(['status'], database.env)
       assert.equal(status.code, 0, status.stderr)
     })

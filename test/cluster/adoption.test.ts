@@ -126,7 +126,7 @@ forEachEngine(
           String((await database.query(`select password from clientes where id_cliente = ${id}`))[0]?.password)
         const before = await readPasswordHash()
         assert.notEqual((await new Client(t, server).tryLogin({ ...user, password: `${user.password}x` })).status, 303)
-        assert.equal(await readPasswordHash(), before, 'a wrong password replaces nothing')
+        assert.equal(await readPasswordHash(), before, 'a wrong password leaves the hash unchanged')
         const client = new Client(t, server)
         await client.login(user)
         assert.match(await readPasswordHash(), /^\$argon2id\$/)
@@ -161,7 +161,7 @@ forEachEngine(
       await migrate(database.env)
       const before = await runCli(['status'], database.env)
       assert.equal(before.code, 0, before.stderr)
-      assert.match(before.stdout, /plain.*\b2\b|\b2\b.*plain/i, 'status counts them')
+      assert.match(before.stdout, /plain.*\b2\b|\b2\b.*plain/i, 'status counts plaintext passwords')
       const server = await startServer(t, database.env)
       assert.notEqual((await new Client(t, server).tryLogin(users.plain)).status, 303)
       const newPassword = 'uma palavra-passe nova'

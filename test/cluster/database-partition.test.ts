@@ -177,7 +177,11 @@ describe('behind the lab’s HAProxy', { skip: skipWithoutHaproxy() ?? false }, 
         )
         t.diagnostic(`the longest pause was ${Math.round(Math.max(...outcomes.map(({ longestMs }) => longestMs)))} ms`)
         for (const [index, client] of clients.entries()) {
-          assert.equal((await client.items()).length, outcomes[index]?.added, 'what was acknowledged is there, once')
+          assert.equal(
+            (await client.items()).length,
+            outcomes[index]?.added,
+            'every acknowledged item exists exactly once'
+          )
         }
       })
 
@@ -321,7 +325,7 @@ describe('behind the lab’s HAProxy', { skip: skipWithoutHaproxy() ?? false }, 
         assert.equal((await page).status, 200)
         assert.deepEqual(await apiStatuses, ['HTTP/1.1 200 OK', 'HTTP/1.1 200 OK'])
         assert.equal(await directStatus, 'HTTP/1.1 200 OK')
-        assert.equal(await browserStatus, 'HTTP/1.1 102 Processing', 'a browser’s is kept alive')
+        assert.equal(await browserStatus, 'HTTP/1.1 102 Processing', 'a browser request gets an interim response')
       })
 
       test('ends for one server after the other: who waits for the later one is answered by it', async t => {

@@ -71,7 +71,7 @@ forEachEngine(
       const ownServer = await startDedicatedDatabase(t, engine as 'mariadb', await createTempFolder(t), {
         options: cache
       })
-      if (ownServer === undefined) return t.skip(skipUnlessInCi('there is no MariaDB to start here'))
+      if (ownServer === undefined) return t.skip(skipUnlessInCi('MariaDB is not installed'))
       const database = await createTestDatabase(t, engine, { server: ownServer, name: 'lists' })
       const countCached = async () => {
         const [row] = await database.query("show global status like 'Qcache_inserts'")
@@ -79,7 +79,7 @@ forEachEngine(
       }
       const before = await countCached()
       await database.query('select version from schema_migrations')
-      assert.equal(await countCached(), before + 1, 'it caches what others ask')
+      assert.equal(await countCached(), before + 1, 'queries of other clients are cached')
 
       const client = await signedIn(t, await startServer(t, database.env))
       assert.equal((await client.addItem({ tipo: 'Leite' })).status, 303)
@@ -95,7 +95,7 @@ forEachEngine(
   engine => {
     test('is asked without them, by who was there before and who comes meanwhile', async t => {
       const ownServer = await startDedicatedDatabase(t, engine as 'mariadb', await createTempFolder(t))
-      if (ownServer === undefined) return t.skip(skipUnlessInCi('there is no MariaDB to start here'))
+      if (ownServer === undefined) return t.skip(skipUnlessInCi('MariaDB is not installed'))
       const database = await createTestDatabase(t, engine, { server: ownServer, name: 'lists' })
       const server = await startServer(t, database.env)
       const client = await signedIn(t, server)

@@ -34,7 +34,7 @@ function startLoad(client: Client, paths: string[]) {
         responses.push({ status: reply.status, server: String(reply.headers['x-served-by']), path })
         if (reply.status !== expectedStatus(path)) {
           failures.push(
-            `${path} answered ${reply.status} (${reply.headers['x-served-by'] ?? 'HAProxy'}): ${visibleText(reply.text)}`
+            `${path} returned ${reply.status} (${reply.headers['x-served-by'] ?? 'HAProxy'}): ${visibleText(reply.text)}`
           )
         }
       } catch (error) {
@@ -65,7 +65,7 @@ forEachEngine(
         assert.equal(ready.status, 503)
         assert.match(ready.text, /drain/i)
       })
-      assert.equal((await request(`${server.url}/health/live`)).status, 200, 'it is live all the while')
+      assert.equal((await request(`${server.url}/health/live`)).status, 200, 'the server stays live while draining')
       assert.ok(await client.isSignedIn())
       assert.equal((await client.addItem()).status, 303)
 
@@ -113,7 +113,7 @@ forEachEngine(
         await eventually(async () => assert.equal((await request(`${server.url}/health/ready`)).status, 503))
         await eventually(() => {
           server.process.kill(second)
-          assert.ok(server.process.exitCode !== null, 'it is still there')
+          assert.ok(server.process.exitCode !== null, 'the process is still running')
         })
         assert.notEqual(await server.exited, 0)
         const endedMs = performance.now() - startedAt
@@ -125,7 +125,7 @@ forEachEngine(
       const { env } = await createTestDatabase(t, engine)
       const server = await startServer(t, { ...env, DRAIN_MS: '0' }, { waitFor: 'none' })
       await server.stop()
-      assert.notEqual(server.process.signalCode, 'SIGKILL', 'it left by itself')
+      assert.notEqual(server.process.signalCode, 'SIGKILL', 'the server exited without being killed')
     })
   },
   ['sqlite']
@@ -160,7 +160,7 @@ describe('behind HAProxy', { skip: skipWithoutHaproxy() ?? false }, () => {
         const loads = clients.map(client => startLoad(client, ['/carrinho/', 'add', '/']))
         const countResponses = () => loads.reduce((sum, load) => sum + load.responses.length, 0)
         const waitForTraffic = async (mark: number) =>
-          eventually(() => assert.ok(countResponses() > mark + 30, 'the load goes on'))
+          eventually(() => assert.ok(countResponses() > mark + 30, 'the load continues'))
 
         for (const [index, server] of servers.entries()) {
           await waitForTraffic(countResponses())
@@ -178,14 +178,14 @@ describe('behind HAProxy', { skip: skipWithoutHaproxy() ?? false }, () => {
           })
         }
         await Promise.all(loads.map(load => load.stop()))
-        for (const { name, process } of servers) assert.equal(process.exitCode, null, `${name} is the one started here`)
+        for (const { name, process } of servers) assert.equal(process.exitCode, null, `${name} is still running`)
         assert.deepEqual(
           loads.flatMap(load => load.failures),
           []
         )
         for (const [index, client] of clients.entries()) {
           const added = loads[index]?.responses.filter(({ path }) => path === 'add').length
-          assert.equal((await client.items()).length, added, 'each acknowledged item is there, once')
+          assert.equal((await client.items()).length, added, 'every acknowledged item exists exactly once')
         }
       })
     },

@@ -40,7 +40,7 @@ describe('the embedded database on a full disk', { skip: skipUnlessInCi(skipWith
     // To take away needs room as well, if less.
     if (response.status === 200) fillResult.added.splice(fillResult.added.indexOf(item?.tipo ?? ''), 1)
     else assertStorageFullResponse(response)
-    assert.equal((await client.items()).length, fillResult.added.length, 'there, or gone, as it was told')
+    assert.equal((await client.items()).length, fillResult.added.length, 'the list matches the response to the delete')
 
     disk.free()
     await assertRecovers(server, client, fillResult)

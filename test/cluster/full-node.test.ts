@@ -97,7 +97,7 @@ forEachEngine(
       assert.match(
         text,
         /carrinho_database_retries_total\{[^}]*cause="(1114|53100)"[^}]*\} [1-9]/,
-        'some were tried twice'
+        'some writes were retried'
       )
       assert.equal((await request(`${server.url}/health/ready`)).status, 200)
     })

@@ -48,7 +48,7 @@ async function writeRandomly(
   while (!shouldStop()) {
     const key = randomUUID()
     const { items } =
-      (await itemService.findListView(store.createSession(TIMEOUT_MS), list)) ?? assert.fail('the list is there')
+      (await itemService.findListView(store.createSession(TIMEOUT_MS), list)) ?? assert.fail('the list is missing')
     const ids = items.map(({ id }) => id)
     const db = store.createSession(TIMEOUT_MS)
     const chance = random()
@@ -81,21 +81,21 @@ async function replayChanges(database: TestDatabase, accountId: number, acknowle
   const items = new Map<number, Partial<ItemContent>>()
   const versionsByKey = new Map<unknown, number>()
   for (const [index, { version, change_key, kind, item_id, detail }] of changes.entries()) {
-    assert.equal(version, index + 1, 'the changes are numbered without a gap')
+    assert.equal(version, index + 1, 'versions have no gap')
     versionsByKey.set(change_key, index + 1)
     const storedChange = { kind: String(kind), itemId: item_id as number | null, detail: detail as string | null }
     for (const { id, before, after } of parseChangeDetail(storedChange).items) {
       const current = items.get(id)
       const expectedBefore =
         before && current && Object.fromEntries(Object.keys(before).map(name => [name, current[name as 'type']]))
-      assert.deepEqual(before, expectedBefore ?? null, `change ${version} finds what the one before it left`)
+      assert.deepEqual(before, expectedBefore ?? null, `change ${version} starts from the previous state`)
       if (after) items.set(id, { ...current, ...after })
       else items.delete(id)
     }
   }
-  assert.equal(list?.version, changes.length, 'the list has the number of its last change')
+  assert.equal(list?.version, changes.length, 'the list has the version of its last change')
   for (const [key, version] of acknowledged)
-    assert.equal(versionsByKey.get(key), version, 'what was told as done is there')
+    assert.equal(versionsByKey.get(key), version, 'the acknowledged change is in the log')
   return items
 }
 
@@ -148,16 +148,14 @@ test('two people who write on one list through both nodes of a Galera cluster: e
   })()
   await Promise.all([...writers, counting])
   const acknowledgedCount = lists.reduce((sum, { acknowledged }) => sum + acknowledged.size, 0)
-  t.diagnostic(
-    `${acknowledgedCount} changes, ${aborts} aborted transactions, run again: ${JSON.stringify([...retried])}`
-  )
+  t.diagnostic(`${acknowledgedCount} changes, ${aborts} aborted transactions, retries: ${JSON.stringify([...retried])}`)
 
   for (const { access, acknowledged } of lists) {
     const items = await replayChanges(database, access.ownerId, acknowledged)
     for (const store of stores) {
       const view = await createItemService(store).findListView(store.createSession(TIMEOUT_MS), access)
       const listed = (view?.items ?? []).map(item => [item.id, toItemContent(item)] as const)
-      assert.deepEqual(new Map(listed), items, 'the changes lead to what is on the list')
+      assert.deepEqual(new Map(listed), items, 'replaying the changes yields the list')
     }
     const next = await createItemService(first).addItems(
       first.createSession(TIMEOUT_MS),
@@ -165,6 +163,6 @@ test('two people who write on one list through both nodes of a Galera cluster: e
       [buildItemContent()],
       { merge: true }
     )
-    assert.equal(next.status, 'done', 'the list takes the next change')
+    assert.equal(next.status, 'done', 'the list accepts another change')
   }
 })

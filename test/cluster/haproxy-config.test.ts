@@ -42,7 +42,7 @@ for (const name of ['web.cfg', 'web-report.cfg', 'web-three.cfg']) {
       assert.ok(!values.includes(value), `${value} in ${rawHeaders.join(' ')}`)
     if (name !== 'web.cfg') return
     const proxyHeaders = names.filter(text => /^(x-forwarded-|forwarded$|x-request-id$)/.test(text))
-    assert.deepEqual(proxyHeaders.sort(), ['x-forwarded-for', 'x-request-id'], 'once each, the balancer’s own')
+    assert.deepEqual(proxyHeaders.sort(), ['x-forwarded-for', 'x-request-id'], 'only the balancer’s own, once each')
     assert.ok(values.includes('127.0.0.1'))
   })
 }
@@ -168,7 +168,7 @@ test('web.cfg: what does not fit its buffer is waited for, and so is whoever sen
     send('/slow', length, 10, 1_000)
   ]
   assert.deepEqual(await Promise.all(replies), [200, 200, 200, 200])
-  assert.deepEqual(receivedPaths.sort(), ['/chunked', '/paused', '/slow', '/whole'], 'each is sent on once')
+  assert.deepEqual(receivedPaths.sort(), ['/chunked', '/paused', '/slow', '/whole'], 'each request is forwarded once')
 })
 
 test('web.cfg: a stream of events goes on while it says something every few seconds', { skip }, async t => {

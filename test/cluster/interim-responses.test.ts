@@ -157,7 +157,7 @@ describe('behind HAProxy with a short server timeout', { skip: skipWithoutHaprox
       frozen.process.kill('SIGCONT')
       await eventually(async () => assert.equal((await request(`${frozen.url}/health/live`)).status, 200))
       assert.deepEqual((await client.items()).map(item => item.tipo).sort(), ['item 0', 'item 1', 'item 2', 'item 3'])
-      assert.ok(Math.max(...durationsMs) > SERVER_TIMEOUT_MS / 2, 'the frozen one was asked first at least once')
+      assert.ok(Math.max(...durationsMs) > SERVER_TIMEOUT_MS / 2, 'the frozen server was tried first at least once')
     })
   }, ['mariadb'])
 })

@@ -43,9 +43,12 @@ async function killWhileWriting(server: TestServer, client: Client, round: numbe
     haveWritersStopped = true
   })
   writersStopped.catch(() => {})
-  await eventually(() => assert.ok(haveWritersStopped || acknowledged.length >= target, 'too few were acknowledged'), {
-    intervalMs: 1
-  })
+  await eventually(
+    () => assert.ok(haveWritersStopped || acknowledged.length >= target, 'too few writes were acknowledged'),
+    {
+      intervalMs: 1
+    }
+  )
   await server.kill()
   await writersStopped
   assert.ok(acknowledged.length >= target)
@@ -56,7 +59,7 @@ function assertNothingLost(items: Item[], acknowledged: string[]) {
   assert.deepEqual(
     acknowledged.filter(name => !names.has(name)),
     [],
-    'acknowledged, and lost'
+    'acknowledged items were lost'
   )
   assertAddedOnce(items, 1)
 }

@@ -85,11 +85,11 @@ forEachEngine(
       assert.ok(writeKinds.size >= 5, `only ${[...writeKinds].join(', ')}`)
       assert.ok(
         history.some(({ noted }) => noted),
-        'somebody shopped without a signal'
+        'at least one write was queued offline'
       )
 
       const { ms } = measureLiveUpdateDelays(history, liveUpdates, 0, () => true)
-      t.diagnostic(`others heard of ${ms.length} changes, the half within ${median(ms)} ms`)
+      t.diagnostic(`${ms.length} live updates received, median latency ${median(ms)} ms`)
       assert.ok(ms.length > WRITES_AFTER / 2)
       // What was written last may not have been told any more.
       assert.ok(Number.isFinite(median(ms)))

@@ -72,7 +72,7 @@ forEachEngine('live lists', engine => {
     const startedAt = performance.now()
     await ana.addItem({ tipo: 'Pão' })
     await eventually(() => assert.equal(latestVersion(list), before + 1))
-    t.diagnostic(`heard after ${Math.round(performance.now() - startedAt)} ms`)
+    t.diagnostic(`received after ${Math.round(performance.now() - startedAt)} ms`)
 
     await ana.get('/carrinho/partilhar')
     const [row] = await database.query(`select account_id from list_members where list_id = ${list}`)
@@ -82,7 +82,7 @@ forEachEngine('live lists', engine => {
     await ana.addItem({ tipo: 'Sal' })
     const polled = await rui.getJson('/eventos')
     assert.ok(!(polled.json() as { lists: ListUpdate[] }).lists.some(update => update.list === list))
-    assert.equal(stream.updates.length, count, 'nothing of a list that is not theirs')
+    assert.equal(stream.updates.length, count, 'no updates after removal from the list')
   })
 
   test('are for who is signed in, and end when the server leaves', async t => {

@@ -68,7 +68,7 @@ forEachEngine('mail', engine => {
     const { email } = (await signedIn(t, server)).account
     await requestReset(server, email)
     await eventually(() =>
-      assert.match([...server.logs, ...otherServer.logs].join('\n'), /ECONNREFUSED.*a mail was not sent yet/)
+      assert.match([...server.logs, ...otherServer.logs].join('\n'), /ECONNREFUSED.*mail delivery failed, will retry/)
     )
     const id = await getAccountIdByEmail(database, email)
     const now = Date.now()
@@ -95,7 +95,7 @@ forEachEngine('mail', engine => {
     await server.kill()
     await start(t)
     const [row] = await readQueue()
-    assert.ok(Number(row?.due_at) > Date.now(), 'nobody else has it until then')
+    assert.ok(Number(row?.due_at) > Date.now(), 'the mail stays claimed until it is due')
     release()
     // The dead server's claim runs out.
     await database.query('update mails set due_at = 0')
@@ -131,7 +131,7 @@ forEachEngine('mail', engine => {
     await eventually(() => {
       const log = server.logs.join('\n')
       assert.match(log, /"answer":"550 5\.1\.1".*a mail was refused/)
-      assert.match(log, /"answer":"452 4\.2\.2".*a mail was not sent yet/)
+      assert.match(log, /"answer":"452 4\.2\.2".*mail delivery failed, will retry/)
     })
     await eventually(async () => {
       const dueSoon = (await readQueue()).map(({ due_at }) => Number(due_at) <= Date.now() + 10_000)

@@ -16,8 +16,8 @@ import {
 
 /** What comes in place of an answer, from a proxy, a port or a network that is not what it should be. */
 const corruptions: Record<string, (response: Buffer) => Buffer> = {
-  'an answer cut short': response => response.subarray(0, response.length >> 1),
-  'an answer twice': response => Buffer.concat([response, response]),
+  'a truncated response': response => response.subarray(0, response.length >> 1),
+  'a duplicated response': response => Buffer.concat([response, response]),
   'another protocol': () => Buffer.from('HTTP/1.1 400 Bad Request\r\nContent-Length: 0\r\n\r\n'),
   zeros: response => Buffer.alloc(response.length),
   ones: response => Buffer.alloc(response.length, 0xff)
@@ -33,7 +33,7 @@ forEachEngine(
   'a database that sends what is no answer',
   engine => {
     assert.ok(engine !== 'sqlite')
-    const cases = { ...corruptions, 'that it is done': () => emptyResults[engine] }
+    const cases = { ...corruptions, 'an empty result': () => emptyResults[engine] }
 
     test('ends no server, signs nobody out, and what is told as done is done, once', async t => {
       const database = await createTestDatabase(t, engine)

@@ -71,10 +71,14 @@ forEachEngine(
   'npm start',
   engine => {
     for (const { trigger, command, end, code } of [
-      { trigger: 'a signal to the whole process group, as Ctrl-C is', end: signalGroup('SIGINT'), code: 0 },
-      { trigger: "systemd's stop, which tells npm and the server", end: signalGroup('SIGTERM'), code: 0 },
-      { trigger: "docker's stop, which tells npm alone", end: (npm: NpmStart) => npm.process.kill('SIGTERM'), code: 0 },
-      { trigger: 'the end of a session, which tells everyone', end: signalGroup('SIGHUP'), code: null },
+      { trigger: 'SIGINT to the process group, as Ctrl-C sends', end: signalGroup('SIGINT'), code: 0 },
+      { trigger: 'SIGTERM to npm and the server, as systemd sends', end: signalGroup('SIGTERM'), code: 0 },
+      {
+        trigger: 'SIGTERM to npm only, as docker stop sends',
+        end: (npm: NpmStart) => npm.process.kill('SIGTERM'),
+        code: 0
+      },
+      { trigger: 'SIGHUP to the process group, as at the end of a session', end: signalGroup('SIGHUP'), code: null },
       {
         trigger: 'Ctrl-C on a terminal',
         command: TERMINAL_COMMAND,
@@ -83,13 +87,13 @@ forEachEngine(
       },
       // `code` is that of what showed the terminal, which is killed.
       {
-        trigger: 'a terminal that is closed',
+        trigger: 'closing the terminal',
         command: TERMINAL_COMMAND,
         end: (npm: NpmStart) => npm.process.kill('SIGKILL'),
         code: null
       }
     ]) {
-      const skip = command && !hasScriptCommand ? 'there is no script of util-linux to make a terminal with' : false
+      const skip = command && !hasScriptCommand ? 'needs script from util-linux' : false
       test(`finishes what is in flight at ${trigger}`, { skip }, async t => {
         const { env } = await createTestDatabase(t, engine)
         const npm = await npmStart(t, env, command)

@@ -34,7 +34,7 @@ async function behindProxy(t: Scope, database: TestDatabase) {
 
 function assertUnavailable(reply: TestResponse) {
   assert.equal(reply.status, 503)
-  assert.ok(Number(reply.headers['retry-after']) > 0, 'it says when to try again')
+  assert.ok(Number(reply.headers['retry-after']) > 0, 'Retry-After is set')
 }
 
 forEachEngine(
@@ -60,7 +60,7 @@ forEachEngine(
       assertUnavailable(jsonResponse)
       assert.equal((jsonResponse.json() as { error: string }).error, 'database_unavailable')
       const whoami = await request(`${server.url}/whoami`)
-      assert.equal(whoami.status, 200, 'who it is it knows without a database')
+      assert.equal(whoami.status, 200, '/whoami needs no database')
       assert.equal((whoami.json() as { server: string }).server, server.name)
 
       await proxy.restore()
@@ -180,10 +180,14 @@ forEachEngine(
         await eventually(() => {
           const requestLogs = server.logs.filter(line => line.includes(String(reply.headers['x-request-id'])))
           const messages = requestLogs.map(line => (JSON.parse(line) as { msg: string }).msg)
-          assert.deepEqual(messages, ['connection discarded', 'running again', 'an unknown commit is resolved'])
+          assert.deepEqual(messages, [
+            'connection discarded',
+            'retrying database operation',
+            'resolved commit with unknown outcome'
+          ])
         })
       }
-      assert.equal(lost, 8, 'each answer was really lost')
+      assert.equal(lost, 8, 'every response was really lost')
       const items = await client.items()
       assert.equal(items.length, 8)
       assertAddedOnce(items, 5)
@@ -201,7 +205,7 @@ forEachEngine(
       assertUnavailable(page)
       assert.match(visibleText(page.text), /database is not answering/)
       assert.equal(page.headers['x-served-by'], server.name)
-      assert.equal((await client.get('/servidor')).status, 200, 'also for who is signed in')
+      assert.equal((await client.get('/servidor')).status, 200, 'also for a signed-in user')
       for (const path of ['/servidor', '/metrics', '/nowhere']) {
         const { status } = await request(`${server.url}${path}`)
         assert.equal(status, path === '/nowhere' ? 404 : 200, path)

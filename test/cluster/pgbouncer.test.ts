@@ -88,7 +88,7 @@ forEachEngine('behind a pooler that lends a session for one transaction', () => 
     // What was in hand when the first name was found taken met the same; nothing did later.
     for (const { logs } of servers) {
       const nameCollisions = logs.filter(line => line.includes('"cause":"42P05"'))
-      assert.ok(nameCollisions.length <= CONNECTIONS, `${nameCollisions.length} times a name was taken`)
+      assert.ok(nameCollisions.length <= CONNECTIONS, `${nameCollisions.length} prepared statement name collisions`)
     }
   })
 

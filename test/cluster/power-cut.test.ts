@@ -41,7 +41,7 @@ forEachEngine('a power cut in the middle of writing', () => {
       assert.equal(
         (await runNode(READER_SCRIPT, [join(disk, 'rows.db')])).stdout.trim(),
         '10',
-        'a killed process loses none'
+        'a kill without a power cut loses no row'
       )
     }
     assert.deepEqual(rowCounts, { off: '0', full: '10' })
@@ -82,7 +82,7 @@ forEachEngine('a power cut in the middle of writing', () => {
       assert.deepEqual(
         acknowledged.filter(name => !names.includes(name)),
         [],
-        'acknowledged, and lost'
+        'acknowledged items were lost'
       )
       assertAddedOnce(items, 1)
     }

@@ -61,7 +61,7 @@ const readOnlyModes: Record<ServerEngine, ReadOnlyMode[]> = {
   mariadb: [
     { title: 'read_only', enable: ['set global read_only = 1'], disable: ['set global read_only = 0'] },
     {
-      title: 'read-only transactions in sessions to come',
+      title: 'read-only transactions in new sessions',
       enable: ['set global tx_read_only = 1'],
       disable: ['set global tx_read_only = 0']
     }
@@ -170,7 +170,7 @@ forEachEngine(
       assert.match(
         text,
         /carrinho_database_retries_total\{[^}]*cause="(1290|25006)"[^}]*\} [1-9]/,
-        'some were tried twice'
+        'some writes were retried'
       )
       assert.deepEqual(await getReadiness(server), { status: 200, reasons: [] })
     })

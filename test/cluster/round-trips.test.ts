@@ -55,10 +55,10 @@ forEachEngine(
       // In another shop it is another item, by a name that was bought before. The last round trip remembers that, after the answer.
       const itemInNewShop = () => ({ tipo: 'Leite', local: `Loja ${shopCount++}` })
       const addForms = {
-        'an item in fields': [() => addItemForm(client, itemInNewShop()), 9],
-        'more of one that is there': [() => addItemForm(client, { tipo: 'Leite', local: 'Loja 0' }), 9],
-        'a line': [() => quickEntryForm(client, `2 Leite @Loja ${shopCount++}`), 9],
-        'the first releases’ form': [() => legacyAddForm(client, itemInNewShop()), 9]
+        'the full form': [() => addItemForm(client, itemInNewShop()), 9],
+        'merging into an existing item': [() => addItemForm(client, { tipo: 'Leite', local: 'Loja 0' }), 9],
+        'quick entry': [() => quickEntryForm(client, `2 Leite @Loja ${shopCount++}`), 9],
+        'the legacy form': [() => legacyAddForm(client, itemInNewShop()), 9]
       } as const
       const remove = async (id: unknown) => {
         await client.get('/carrinho/')
@@ -82,23 +82,23 @@ forEachEngine(
         return Math.min(...counts)
       }
       const list = await minRoundTrips(() => client.get('/carrinho/'))
-      assert.ok(list > 0 && list <= 2, `the list page makes ${list}`)
+      assert.ok(list > 0 && list <= 2, `round trips for the list page: ${list}`)
       const json = await minRoundTrips(() => client.items())
-      assert.ok(json > 0 && json <= 2, `the list as JSON makes ${json}`)
+      assert.ok(json > 0 && json <= 2, `round trips for the list as JSON: ${json}`)
       await client.get('/carrinho/')
       for (const [formName, [form, max]] of Object.entries(addForms)) {
         const adding = await minRoundTrips(() => send(form()))
-        assert.ok(adding > 0 && adding <= max, `adding by ${formName} makes ${adding}`)
+        assert.ok(adding > 0 && adding <= max, `round trips for adding by ${formName}: ${adding}`)
       }
       const deletions: number[] = []
       for (const { id } of items.slice(1, 6)) {
         await remove(id)
         deletions.push(counter.take())
       }
-      assert.ok(Math.min(...deletions) <= 9, `deleting makes ${deletions}`)
+      assert.ok(Math.min(...deletions) <= 9, `round trips for deleting: ${deletions}`)
       assert.equal(await minRoundTrips(() => client.get('/health/live')), 0)
       client.cookies.clear()
-      assert.equal(await minRoundTrips(() => client.get('/')), 0, 'who has no session costs the database nothing')
+      assert.equal(await minRoundTrips(() => client.get('/')), 0, 'an anonymous request makes no query')
       assert.equal(await minRoundTrips(() => client.get('/login')), 0)
       assert.equal(await minRoundTrips(() => client.get('/carrinho/')), 0)
     })

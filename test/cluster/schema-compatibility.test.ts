@@ -56,7 +56,7 @@ const waitForHeartbeat = (database: TestDatabase, name: string, since = 0) =>
   eventually(async () => {
     const rows = await database.query('select name, seen_at from servers')
     const hasHeartbeat = rows.some(row => row.name === name && Number(row.seen_at) > since)
-    assert.ok(hasHeartbeat, `no beat of ${name} since ${since}: ${JSON.stringify(rows)}`)
+    assert.ok(hasHeartbeat, `no heartbeat of ${name} since ${since}: ${JSON.stringify(rows)}`)
   })
 
 const appliedMigrationNames = async (database: TestDatabase) =>
@@ -225,7 +225,7 @@ forEachEngine('releases side by side on one schema', engine => {
     assert.equal((await (await signedIn(t, server)).addItem()).status, 303)
     const { stdout, code } = await runCli(['status'], database.env)
     assert.equal(code, 0)
-    assert.match(stdout, /to be taken away by carrinho migrate, after older servers: 0006-drop-operations/)
+    assert.match(stdout, /pending migration; run carrinho migrate when all servers are upgraded: 0006-drop-operations/)
     await database.query(`update servers set seen_at = seen_at - 400000 where name = 'gone'`)
     const results = await Promise.all([1, 2, 3, 4].map(() => migrate(undefined, database)))
     for (const { code, output } of results) assert.equal(code, 0, output)

@@ -12,7 +12,7 @@ forEachEngine(
       for (const tipo of ['Leite', 'Sal', 'Alho']) assert.equal((await client.addItem({ tipo })).status, 303)
       await database.query('update lists set version = 1')
 
-      assert.match((await runCli(['status'], database.env)).stdout, /^lists that refuse every change: 1 /m)
+      assert.match((await runCli(['status'], database.env)).stdout, /^lists with a broken version counter: 1 /m)
       assert.match((await runCli(['migrate'], database.env)).stdout, /^freed 1 list\(s\) that refused every change$/m)
       assert.doesNotMatch((await runCli(['migrate'], database.env)).stdout, /freed/)
       assert.doesNotMatch((await runCli(['status'], database.env)).stdout, /refuse every change/)

@@ -82,7 +82,7 @@ async function shopDuringFault(t: Scope, server: TestServer, nodeCount: number, 
     []
   )
   for (const [index, client] of clients.entries()) {
-    assert.equal((await client.items()).length, outcomes[index]?.added, 'what was acknowledged is there, once')
+    assert.equal((await client.items()).length, outcomes[index]?.added, 'every acknowledged item exists exactly once')
   }
   return Math.max(...outcomes.map(({ longestMs }) => longestMs))
 }

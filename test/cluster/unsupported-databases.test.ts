@@ -59,7 +59,7 @@ async function assertReported(
   await proxy?.restore()
   await eventually(() => assert.match(server.logs.join('\n'), message))
   assert.doesNotMatch(server.logs.join('\n'), /TODO/)
-  assert.equal((await request(`${server.url}/health/live`)).status, 200, 'it still runs')
+  assert.equal((await request(`${server.url}/health/live`)).status, 200, 'the server is still running')
 }
 
 forEachEngine(

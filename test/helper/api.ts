@@ -155,7 +155,7 @@ export async function createApiToken(
   const store = await openStore(readAdminCommandConfig(database.env), NOOP_STORE_EVENTS)
   try {
     const account = await store.accounts.findByEmailKey(store.createSession(), email.toLowerCase())
-    assert.ok(account, `nobody has ${email}`)
+    assert.ok(account, `no account with the e-mail address ${email}`)
     const created = await createTokenService(store).create(store.createSession(), account.id, {
       name: 'test',
       scope,

@@ -43,7 +43,7 @@ export function runWithRedirects(
 export function skipWithoutBackup(engine: Engine): string | undefined {
   const program = { sqlite: process.execPath, mariadb: 'mariadb-dump', postgres: 'pg_dump' }[engine]
   const isInstalled = spawnSync(program, ['--version']).status === 0
-  return skipUnlessInCi(isInstalled ? undefined : `${program} is not on this machine`)
+  return skipUnlessInCi(isInstalled ? undefined : `${program} is not installed`)
 }
 
 /** Another database, into which a backup of this one was put. `program` is the release that backs up an embedded one. */

@@ -161,7 +161,7 @@ export class Client {
 
   async isSignedIn(): Promise<boolean> {
     const response = await this.get('/carrinho/')
-    assert.ok([200, 302].includes(response.status), `the list answered ${response.status}`)
+    assert.ok([200, 302].includes(response.status), `the list page returned ${response.status}`)
     return response.status === 200
   }
 
@@ -182,7 +182,7 @@ export class Client {
 
   async items(): Promise<Item[]> {
     const response = await this.getJson('/carrinho/')
-    assert.equal(response.status, 200, `the list answered ${response.status}: ${response.text}`)
+    assert.equal(response.status, 200, `the list page returned ${response.status}: ${response.text}`)
     return (response.json() as { items: Item[] }).items
   }
 }
@@ -192,7 +192,7 @@ export function assertAddedOnce(items: Item[], quantity: number): void {
   const mismatched = items.filter(({ quantidade }) => quantidade !== quantity)
   assert.deepEqual(mismatched, [], 'added twice')
   const names = items.map(({ tipo }) => tipo)
-  assert.deepEqual([...new Set(names)], names, 'there more than once')
+  assert.deepEqual([...new Set(names)], names, 'duplicate items')
 }
 
 /** A client with an account of its own, signed in. */
@@ -214,7 +214,7 @@ const findForm = (client: Client, id: 'add' | 'quick'): PageForm | undefined =>
   parseListPageForms(client.page, true).find(form => form.id === id)
 
 function getForm(client: Client, id: 'add' | 'quick'): PageForm {
-  return findForm(client, id) ?? assert.fail(`the page that was read last has no form "${id}"`)
+  return findForm(client, id) ?? assert.fail(`the last page has no form "${id}"`)
 }
 
 /** All that a form sends with this written in it: what it has hidden comes along. None of these has a name twice. */
@@ -238,7 +238,7 @@ export function legacyAddForm(client: Client, item: Partial<Item> = {}): Record<
 /** The page that answered has a form of one item with all that was sent. Returns what that form sends. */
 export function assertFormPreserved(client: Client, sent: Record<string, string>): Record<string, string> {
   const form = parseForms(client.page, true).find(candidate => candidate.has('product_type'))
-  const preserved = fillForm(form ?? assert.fail('the page has no form to send again'))
+  const preserved = fillForm(form ?? assert.fail('the page has no form to resubmit'))
   assert.deepEqual(preserved, { ...sent, csrf_token: preserved.csrf_token })
   return preserved
 }

@@ -126,6 +126,6 @@ export async function advanceUntilSettled<T>(promise: Promise<T>): Promise<T> {
   }
   promise.then(onSettled, onSettled)
   for (let elapsedMs = 0; !isSettled && elapsedMs < 60_000; elapsedMs += 10) await clock.advance(10)
-  assert.ok(isSettled, 'it takes more than a minute')
+  assert.ok(isSettled, 'the promise did not settle within a minute')
   return promise
 }

@@ -42,12 +42,12 @@ export async function addUntilFull(client: Client, maxItems: number): Promise<Re
       added.push(small.product_type)
     }
   }
-  return assert.fail(`${maxItems} items were added, and there was room for each`)
+  return assert.fail(`the storage was still not full after ${maxItems} items`)
 }
 
 export function assertStorageFullResponse(response: TestResponse): void {
   assert.equal(response.status, 503, visibleText(response.text).slice(0, 500))
-  assert.ok(Number(response.headers['retry-after']) > 0, 'it says when to try again')
+  assert.ok(Number(response.headers['retry-after']) > 0, 'the response has a Retry-After header')
   if (response.headers['content-type']?.includes('json')) {
     assert.equal((response.json() as { error: string }).error, 'storage_full')
   } else assert.match(visibleText(response.text), /no room to save/)

@@ -4,9 +4,9 @@ import { defer, type Scope } from './scope.ts'
 
 /** Why there can be no folder that hangs; undefined where there can. */
 export function skipWithoutFuse(): string | undefined {
-  if (process.platform !== 'linux') return 'a folder that hangs is a FUSE mount, which only Linux has'
+  if (process.platform !== 'linux') return 'a hanging folder needs a FUSE mount, which needs Linux'
   const probe = spawnSync('unshare', ['--mount', 'sh', '-c', hangingMountCommand('/mnt', 'true')], { encoding: 'utf8' })
-  return probe.status === 0 ? undefined : `may not mount a folder that hangs: ${(probe.stderr ?? 'no unshare').trim()}`
+  return probe.status === 0 ? undefined : `cannot mount a FUSE file system: ${(probe.stderr ?? 'no unshare').trim()}`
 }
 
 /** A file system whose server never says a word: who looks into it waits, as on a brick that froze. */
@@ -40,7 +40,7 @@ export async function hangFolder(t: Scope, folder: string): Promise<HangingFolde
     await killServer()
   })
   await Promise.race([new Promise(resolve => server.stdout.once('data', resolve)), exited])
-  assert.equal(server.exitCode, null, 'the folder hangs')
+  assert.equal(server.exitCode, null, 'the FUSE mount failed')
   isMounted = true
   return { killServer, unmount: unmount }
 }

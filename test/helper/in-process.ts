@@ -45,10 +45,10 @@ export async function startInProcessServer(t: Scope, env: Env): Promise<TestServ
     name,
     logs,
     get process(): never {
-      throw new Error('it runs in the process of the tests')
+      throw new Error('an in-process server has no child process')
     },
     get exited(): never {
-      throw new Error('it runs in the process of the tests')
+      throw new Error('an in-process server has no exit code')
     },
     stop: stop,
     kill: async () => void (await stop())

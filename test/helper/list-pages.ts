@@ -29,7 +29,7 @@ export async function createListViaForm(
   const response = await client.post('/listas/', { name, operation: client.hidden('operation') ?? '', ...form })
   assert.equal(response.status, 303, visibleText(response.text))
   const [, id] = /^\/listas\/(\d+)\/$/.exec(response.headers.location ?? '') ?? []
-  assert.ok(id, `made: ${response.headers.location}`)
+  assert.ok(id, `unexpected redirect to ${response.headers.location}`)
   await client.get('/carrinho/')
   return Number(id)
 }

@@ -45,6 +45,6 @@ export async function mountFakeNetworkDrive(t: Scope): Promise<string> {
     await exited
   })
   await Promise.race([once(server.stdout, 'data'), exited])
-  assert.equal(server.exitCode, null, 'it is mounted')
+  assert.equal(server.exitCode, null, 'the FUSE mount failed')
   return folder
 }

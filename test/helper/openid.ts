@@ -97,16 +97,16 @@ export async function completeProviderLogin(
   authorizationUrl: string,
   form: { login: string } | { cancel: string }
 ): Promise<string> {
-  assert.ok(authorizationUrl.startsWith(`${issuer}/`), `led to ${authorizationUrl}`)
+  assert.ok(authorizationUrl.startsWith(`${issuer}/`), `unexpected redirect to ${authorizationUrl}`)
   const browser = new Client(t, { url: issuer })
   const toPath = (location: string | undefined) => {
-    const { pathname, search } = new URL(location ?? assert.fail('it leads nowhere'), issuer)
+    const { pathname, search } = new URL(location ?? assert.fail('the response has no Location header'), issuer)
     return pathname + search
   }
   const page = toPath((await browser.get(toPath(authorizationUrl))).headers.location)
   assert.equal((await browser.get(page)).text, LOGIN_PAGE)
   const { headers } = await browser.postRaw(page, form)
   const { location = '' } = (await browser.get(toPath(headers.location))).headers
-  assert.ok(location.startsWith(`${DEFAULT_SITE_URL}/`), `sent back to ${location}`)
+  assert.ok(location.startsWith(`${DEFAULT_SITE_URL}/`), `unexpected redirect to ${location}`)
   return location.slice(DEFAULT_SITE_URL.length)
 }

@@ -59,7 +59,7 @@ export interface CliResult {
 
 /** Runs `carrinho` to its end. Standard input is empty unless given; `program` is another build's. */
 export async function runCli(args: string[], env: Env = {}, stdin = '', cliPath = CLI_PATH): Promise<CliResult> {
-  assert.ok(!isQuickRun, 'a test that starts a command is to say so: ownProcess')
+  assert.ok(!isQuickRun, 'a test that runs a command must use the needsOwnProcess options')
   const child = killOnExit(
     spawn(process.execPath, [cliPath, ...args], { env: buildChildEnv({ ...scaledTimeouts, ...env }) })
   )

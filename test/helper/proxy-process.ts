@@ -39,6 +39,6 @@ export async function startProxyProcess(
     // It begins to listen on one after the other.
     for (const port of ports) await tryConnect(port)
   })
-  assert.equal(child.exitCode, null, `${program} ended:\n${logs.join('')}`)
+  assert.equal(child.exitCode, null, `${program} exited:\n${logs.join('')}`)
   return { logs }
 }

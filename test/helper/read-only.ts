@@ -50,7 +50,7 @@ export async function assertReadOnlyMode(
   const response = await client.postRaw('/carrinho/', sent, english)
   assert.equal(response.status, 503, visibleText(response.text).slice(0, 500))
   assert.match(visibleText(response.text), /Only reading works at the moment/)
-  assert.ok(Number(response.headers['retry-after']) > 0, 'it says when to try again')
+  assert.ok(Number(response.headers['retry-after']) > 0, 'the response has a Retry-After header')
   const form = assertFormPreserved(client, sent)
   const [item] = await client.items()
   const removal = await client.postJson('/apagar_artigo', { id: item?.id })
@@ -63,22 +63,22 @@ export async function assertReadOnlyMode(
   assert.equal(
     (await other.tryLogin({ ...client.account, password: 'not this one' })).status,
     503,
-    'not counted, so not told'
+    'a failed login that cannot be counted must not reveal that the password is wrong'
   )
   await other.get('/signup')
   assert.equal((await other.post('/signup', { ...newAccount() })).status, 503)
   assert.equal(await other.isSignedIn(), false)
   await client.get('/logout')
   assert.equal((await client.post('/logout')).status, 503)
-  assert.ok(await client.isSignedIn(), 'the session is there, and so is its cookie')
+  assert.ok(await client.isSignedIn(), 'the session and its cookie still exist')
 
   assert.deepEqual(
     (await client.items()).map(item => item.tipo),
     before,
-    'nothing was done'
+    'no write was applied'
   )
   const ready = await getReadiness(server)
-  assert.equal(ready.status, 200, 'who reads is served')
+  assert.equal(ready.status, 200, 'the server stays ready for reads')
   assert.match(ready.reasons.join(), /only reading works/)
   const { text } = await request(`${server.url}/metrics`)
   assert.match(text, /carrinho_read_only_total\{[^}]*\} [1-9]/)

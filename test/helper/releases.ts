@@ -19,7 +19,8 @@ export async function createFakeRelease(
   const folder = await createTempFolder(t)
   for (const copied of ['dist', 'migrations'])
     await cp(join(REPO_ROOT, copied), join(folder, copied), { recursive: true })
-  for (const shared of ['node_modules', 'views', 'resources']) await symlink(join(REPO_ROOT, shared), join(folder, shared))
+  for (const shared of ['node_modules', 'views', 'resources'])
+    await symlink(join(REPO_ROOT, shared), join(folder, shared))
   const packageJson = JSON.parse(await readFile(join(REPO_ROOT, 'package.json'), 'utf8'))
   await writeFile(join(folder, 'package.json'), JSON.stringify({ ...packageJson, version }))
   for (const [name, text] of Object.entries(migrations)) {

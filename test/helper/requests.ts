@@ -48,7 +48,7 @@ export function request(
       })
     })
     outgoing.setTimeout(TIMEOUTS.response, () =>
-      outgoing.destroy(new Error(`${method} ${url}: no answer in ${TIMEOUTS.response} ms`))
+      outgoing.destroy(new Error(`${method} ${url}: no response in ${TIMEOUTS.response} ms`))
     )
     outgoing.on('information', ({ statusCode }) => interim.push(statusCode))
     outgoing.once('error', reject)

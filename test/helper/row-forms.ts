@@ -43,7 +43,7 @@ export async function submitUndo(client: Client): Promise<string> {
   const [form = ''] = /<form method="post" action="[^"]*\/anular">[\s\S]*?<\/form>/.exec(text) ?? []
   const fields = findTags(form, 'input').map(({ name = '', value = '' }): [string, string] => [name, value])
   const button = findTags(form, 'button')[0]
-  assert.ok(button, 'there is something to take back')
+  assert.ok(button, 'the page has an undo button')
   await submitRowForm(client, '/carrinho/anular', [...fields, [button.name ?? '', button.value ?? '']])
   return visibleText((await client.get('/carrinho/')).text)
 }

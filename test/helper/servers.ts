@@ -41,7 +41,7 @@ const QUICK_RUN_NODE_FLAGS = isQuickRun ? ['--no-opt', '--import', join(REPO_ROO
 
 /** A running `carrinho serve`, which believes X-Forwarded-For from 127.0.0.1 so that clients have addresses of their own. */
 export async function startServer(t: Scope, env: Env, options: ServerOptions = {}): Promise<TestServer> {
-  assert.ok(!isQuickRun || isSuiteScope(t), 'a test that starts a server for itself is to say so: ownProcess')
+  assert.ok(!isQuickRun || isSuiteScope(t), 'a test that starts its own server must use the needsOwnProcess options')
   const port = env.PORT ? Number(env.PORT) : await freePort()
   const name = env.SERVER_NAME ?? `web-${port}`
   const child = killOnExit(
@@ -92,7 +92,7 @@ export async function startServer(t: Scope, env: Env, options: ServerOptions = {
     assert.equal(status, 200, `the server is not ${waitFor}:\n${logs.slice(-20).join('\n')}`)
   }
   await eventually(isUp, { timeoutMs: TIMEOUTS.start })
-  assert.ok(!hasExited(), `the server ended:\n${logs.slice(-20).join('\n')}`)
+  assert.ok(!hasExited(), `the server exited:\n${logs.slice(-20).join('\n')}`)
   return server
 }
 

@@ -15,7 +15,7 @@ export interface SmallDisk {
 export function skipWithoutMount(): string | undefined {
   if (process.platform !== 'linux') return 'a small disk is a tmpfs, which only Linux has'
   const probe = spawnSync('unshare', ['--mount', 'mount', '-t', 'tmpfs', 'tmpfs', '/mnt'], { encoding: 'utf8' })
-  return probe.status === 0 ? undefined : `may not mount a small disk: ${(probe.stderr ?? 'no unshare').trim()}`
+  return probe.status === 0 ? undefined : `cannot mount a tmpfs: ${(probe.stderr ?? 'no unshare').trim()}`
 }
 
 /** A file system of `kilobytes`, gone when the test ends. */

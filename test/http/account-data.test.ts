@@ -119,13 +119,13 @@ describe('what an account has', () => {
     assert.deepEqual(
       owners.filter(owner => !registered.includes(owner)),
       [],
-      'a table with an account’s rows is not in ofAccount: they would stay when the account is deleted'
+      'a table is missing from ACCOUNT_TABLES: its rows would survive account deletion'
     )
     const lists = [...APP_TABLES].filter(table => 'listId' in table && !('accountId' in table))
     assert.deepEqual(
       lists.filter(table => !LIST_TABLES.some(owned => owned.table === table)).map(getTableName),
       [],
-      'a table with a list’s rows is not in ofList'
+      'a table with a listId column is missing from LIST_TABLES'
     )
   })
 })
@@ -221,13 +221,17 @@ forEachEngine('deleting an account', engine => {
     assert.match(account.text, /href="\/conta\/apagar"/)
     const confirmationPage = await client.get('/conta/apagar')
     assert.equal(confirmationPage.status, 200)
-    assert.ok(visibleText(confirmationPage.text).includes(client.account.email), 'it says which account')
+    assert.ok(visibleText(confirmationPage.text).includes(client.account.email), 'the page names the account')
     for (const password of ['', 'not the password']) {
       const response = await postDeletion(client, password)
       assert.equal(response.status, 400)
       assert.equal(findInput(response.text, 'password')?.['aria-invalid'], 'true')
     }
-    assert.equal((await client.postRaw('/conta/apagar', { password: client.account.password })).status, 403, 'no token')
+    assert.equal(
+      (await client.postRaw('/conta/apagar', { password: client.account.password })).status,
+      403,
+      'no CSRF token'
+    )
     assert.equal((await client.items()).length, 1)
   })
 
@@ -249,11 +253,15 @@ forEachEngine('deleting an account', engine => {
     assert.equal(response.headers.location, '/')
     await waitUntilPurged(site.database, id, lists)
     const [after] = await site.database.query('select count(*) as n from login_failures')
-    assert.equal(Number(before?.n) - Number(after?.n), 1, 'the account’s failures are forgotten, the network’s stay')
+    assert.equal(
+      Number(before?.n) - Number(after?.n),
+      1,
+      'the account’s login failures are deleted, the network’s remain'
+    )
     assert.equal(await client.isSignedIn(), false)
     assert.equal(await phone.isSignedIn(), false)
     assert.equal((await new Client(t, site.server).tryLogin(account)).status, 401)
-    assert.equal((await other.items()).length, 1, 'nobody else’s')
+    assert.equal((await other.items()).length, 1, 'other accounts are unaffected')
 
     const newcomer = new Client(t, site.server)
     await newcomer.signup(account)
@@ -303,7 +311,7 @@ forEachEngine('deleting an account', engine => {
     assert.equal(flask.id, id)
     const fourth = new Client(t, server)
     await fourth.login(flask)
-    assert.equal((await fourth.items()).length, 2, 'what came with it stays')
+    assert.equal((await fourth.items()).length, 2, 'the items inserted with the account remain')
     assert.equal(((await fourth.get('/conta/copia.json')).json() as DataExport).changes.length, 0)
     assert.equal(await third.isSignedIn(), false)
   })
@@ -369,7 +377,7 @@ forEachEngine(
       assert.equal((await client.get('/conta/apagar')).status, 200)
       const response = client.post('/conta/apagar', { password: client.account.password }).then(
         ({ status }) => status,
-        () => 'cut off'
+        () => 'connection lost'
       )
       await eventually(async () => {
         const isClosed = Number.isNaN(await getAccountIdByEmail(database, client.account.email))
@@ -378,7 +386,7 @@ forEachEngine(
       await doomedServer.kill()
       await response
       const before = await countOwnedRows(database, id, lists)
-      assert.equal(before.clientes, 1, 'it died too late for this test')
+      assert.equal(before.clientes, 1, 'the server was killed too late: the deletion had finished')
 
       const nextServer = await startServer(t, database.env)
       assert.equal((await new Client(t, nextServer).tryLogin(client.account)).status, 401)

@@ -39,7 +39,7 @@ forEachEngine('the name and the e-mail', engine => {
     assert.equal(response.headers.location, '/conta')
     const page = visibleText((await client.get('/conta')).text)
     assert.ok(page.includes('Ana Sousa Dias') && page.includes(email.toUpperCase()))
-    assert.ok(await phone.isSignedIn(), 'sessions stay, as it is the same account')
+    assert.ok(await phone.isSignedIn(), 'other sessions remain valid')
     assert.ok(visibleText((await phone.get('/conta')).text).includes(email.toUpperCase()))
 
     const otherClient = new Client(t, site.server)
@@ -51,7 +51,7 @@ forEachEngine('the name and the e-mail', engine => {
     assert.equal(
       (await newcomer.post('/signup', { ...newAccount(), email: oldEmail })).status,
       303,
-      'the old one is free'
+      'the old e-mail address is free'
     )
     assert.deepEqual(await newcomer.items(), [])
   })
@@ -86,7 +86,7 @@ forEachEngine('the name and the e-mail', engine => {
       const response = await postIdentity(client, { name: 'Nova', email, password })
       assert.equal(response.status, 400, email)
       assert.equal(findInput(response.text, 'email')?.['aria-invalid'], 'true')
-      assert.equal(findInput(response.text, 'name')?.value, 'Nova', 'what was typed is kept')
+      assert.equal(findInput(response.text, 'name')?.value, 'Nova', 'the input is preserved')
       assert.ok(!response.text.includes(password))
     }
     const text = visibleText((await client.get('/conta')).text)

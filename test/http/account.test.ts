@@ -65,7 +65,7 @@ forEachEngine('accounts', engine => {
       ['pão']
     )
     const [row] = await site.database.query(`select email_key from clientes where email_key = '${email}'`)
-    assert.ok(row, 'from now on its key finds it')
+    assert.ok(row, 'the login filled in email_key')
     await new Client(t, site.server).login({ email, password })
   })
 
@@ -130,7 +130,7 @@ forEachEngine('accounts', engine => {
     for (const email of [account.email, newAccount().email]) {
       const client = new Client(t, site.server)
       const response = await client.tryLogin({ email, password: 'not the password' })
-      assert.equal(findInput(response.text, 'email')?.value, email, 'the e-mail that was typed is kept')
+      assert.equal(findInput(response.text, 'email')?.value, email, 'the e-mail input is preserved')
       assert.doesNotMatch(response.text, /not the password/)
       const pageText = visibleText(response.text).replaceAll(email, '…')
       results.push({ status: response.status, pageText, retryAfter: response.headers['retry-after'] })
@@ -160,7 +160,7 @@ forEachEngine('accounts', engine => {
       unknownAccountCpu += await measureLoginCpu(newAccount().email)
     }
     const ratio = unknownAccountCpu / wrongPasswordCpu
-    assert.ok(ratio > 0.5 && ratio < 2, `unknown takes ${ratio.toFixed(2)} of the work of a wrong password`)
+    assert.ok(ratio > 0.5 && ratio < 2, `unknown takes ${ratio.toFixed(2)} times the CPU time of a wrong password`)
   })
 
   test('e-mail addresses are the same in upper and lower case', async t => {
@@ -226,7 +226,7 @@ forEachEngine('accounts', engine => {
       const choices = buttons.filter(({ name }) => name === 'sure').map(({ value }) => value)
       assert.deepEqual(choices, [`${entered}.com`, entered])
       const [, form = ''] = confirmation.text.split(`action="/signup"`)
-      assert.equal(findTags(form, 'button')[0]?.name, 'ask', 'what the Enter key presses')
+      assert.equal(findTags(form, 'button')[0]?.name, 'ask', 'the default button, which Enter submits')
       assert.equal((await client.post('/signup', { ...account, sure: chosen })).status, 303)
       await new Client(t, site.server).login({ ...account, email: chosen })
     }
@@ -267,7 +267,7 @@ forEachEngine('accounts', engine => {
       new_password_again: newPassword
     })
     assert.equal(response.status, 303)
-    assert.ok(await client.isSignedIn(), 'the session that changed it goes on')
+    assert.ok(await client.isSignedIn(), 'the current session remains valid')
     const other = new Client(t, site.server)
     assert.notEqual((await other.tryLogin(client.account)).status, 303)
     await other.login({ ...client.account, password: newPassword })
@@ -322,7 +322,7 @@ forEachEngine('accounts', engine => {
     await client.get('/login')
     for (const path of ['/conta/password', '/conta/sessoes', '/carrinho/', '/apagar_artigo']) {
       const response = await client.post(path, { id: '1', password: 'a', product_type: 'a', quantity: '1', local: 'a' })
-      assert.ok([302, 303].includes(response.status), `${path} answered ${response.status}`)
+      assert.ok([302, 303].includes(response.status), `${path} returned ${response.status}`)
       assert.match(response.headers.location ?? '', /^\/login/)
     }
   })

@@ -278,7 +278,7 @@ forEachEngine('the API of several items at once', engine => {
     ])
     await apiClient.delete(`/lists/${other.id}`, IF_MATCH_ANY)
     const replay = await apiClient.post('/lists/first/fill', { from: other.id }, withKey(key))
-    assert.deepEqual(replay.json(), filled.json(), 'although the template is gone')
+    assert.deepEqual(replay.json(), filled.json(), 'replayed although the template is deleted')
     await apiClient.post(`/lists/${other.id}/restore`)
     const unmerged = parseAddResult(await apiClient.post('/lists/first/fill', { from: other.id, merge: false }))
     assert.ok(unmerged.items.every(({ merged }) => merged === undefined))

@@ -39,7 +39,7 @@ describe('the API of what happened', () => {
     assert.equal(byId.size, 4)
 
     const fullSync = { version: delta.version, full: true, items: await getItems(apiClient) }
-    assert.deepEqual(await changesSince(apiClient, delta.version + 1), fullSync, 'from the future')
+    assert.deepEqual(await changesSince(apiClient, delta.version + 1), fullSync, 'a future version')
     assert.deepEqual(await changesSince(apiClient, 2 ** 52), fullSync)
     assert.deepEqual((await apiClient.get('/lists/first/changes')).json(), fullSync, 'without a version')
     for (const invalid of ['-1', 'x', '1.5', '', '1e3', '0x1', 'NaN', '1&since=2']) {

@@ -72,7 +72,7 @@ forEachEngine('the API’s keys and versions', engine => {
         assertProblem(await apiClient.call(method, path, { body: otherBody, headers }), 422, 'key_reused')
       }
       assertProblem(await apiClient.post('/lists/first/items', { name: 'Outra coisa' }, { headers }), 422, 'key_reused')
-      assert.equal(await countRows('changes'), before, `${method} ${path} did more`)
+      assert.equal(await countRows('changes'), before, `${method} ${path} was applied again`)
     }
   })
 
@@ -141,17 +141,17 @@ forEachEngine('the API’s keys and versions', engine => {
       }
       assert.equal(await countRows('changes'), before)
     }
-    await assertReplayed('at once')
+    await assertReplayed('immediately')
     await apiClient.patch(`${base}/items/${id}`, { quantity: 9, note: '', done: false }, IF_MATCH_ANY)
     await apiClient.patch(base, { name: 'Outra' }, IF_MATCH_ANY)
-    await assertReplayed('changed')
+    await assertReplayed('after edits')
     await apiClient.delete(`${base}/items/${id}`)
     await apiClient.post(`${base}/move`, { items: [numericId], to: 'first' })
-    await assertReplayed('deleted, and moved away')
+    await assertReplayed('after deleting and moving the items')
     await apiClient.delete(base, IF_MATCH_ANY)
-    await assertReplayed('with the list removed')
+    await assertReplayed('after deleting the list')
     await apiClient.post(`${base}/restore`)
-    await assertReplayed('restored')
+    await assertReplayed('after restoring the list')
   })
 })
 

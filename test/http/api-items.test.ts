@@ -44,7 +44,11 @@ forEachEngine('the API of items', engine => {
     })
     assert.equal(added.headers.etag, `"${item.version}"`)
     const [legacyItem] = await client.items()
-    assert.deepEqual([legacyItem?.tipo, legacyItem?.quantidade], ['Laranjas', 2], 'the guide’s column is filled')
+    assert.deepEqual(
+      [legacyItem?.tipo, legacyItem?.quantidade],
+      ['Laranjas', 2],
+      'the legacy quantity column is filled'
+    )
 
     const fetched = await apiClient.get(`/lists/first/items/${id}`)
     assert.deepEqual([parseItemResponse(fetched), fetched.headers.etag], [item, added.headers.etag])
@@ -67,7 +71,7 @@ forEachEngine('the API of items', engine => {
     const tickedAgain = parseItemResponse(
       await apiClient.patch(`/lists/first/items/${id}`, { done: true }, IF_MATCH_ANY)
     )
-    assert.equal(tickedAgain.doneAt, ticked.doneAt, 'a state, not a toggle')
+    assert.equal(tickedAgain.doneAt, ticked.doneAt, 'done is a state, not a toggle')
     assert.equal(
       parseItemResponse(await apiClient.patch(`/lists/first/items/${id}`, { done: false }, IF_MATCH_ANY)).doneAt,
       null
@@ -321,7 +325,7 @@ forEachEngine('the API of items', engine => {
     assert.deepEqual(
       [ticked.status, parseItemResponse(ticked).merged, parseItemResponse(ticked).quantity],
       [200, true, 1],
-      'a new trip'
+      'merging into a ticked item replaces its quantity'
     )
     const key = randomUUID()
     const increased = await add({ quantity: 0.5, id: randomUUID() }, key)

@@ -226,11 +226,11 @@ describe('the API of pictures', () => {
       assertProblem(await apiClient.post('/lists/first/items', { name: 'Pão' }, addKey), 422, 'key_reused')
       assert.equal(await countRows('changes'), before, label)
     }
-    await assertReplayed('at once')
+    await assertReplayed('immediately')
     await uploadPictureViaApi(apiClient, pictures, await createPhoto())
-    await assertReplayed('with another one added')
+    await assertReplayed('after adding another picture')
     await apiClient.delete(path)
-    await assertReplayed('without its item')
+    await assertReplayed('after deleting the item')
     assertProblem(await uploadPictureViaApi(apiClient, pictures, image), 404, 'not_found')
     assertProblem(await apiClient.delete(stripApiPrefix(picture.url)), 404, 'not_found')
     for (const key of [undefined, '', 'two words']) {

@@ -132,7 +132,7 @@ forEachEngine('the order of shops by the API', engine => {
     assert.deepEqual(
       (await getShopOrder(apiClient)).filter(name => name !== '').slice(0, 2),
       ['Lidl', 'Talho'],
-      'what came later stays'
+      'the later change is kept'
     )
   })
 
@@ -191,7 +191,7 @@ forEachEngine('the order of shops by the API', engine => {
       assert.deepEqual(
         parseOkJson<Record<string, string[]>>(await apiClient.get(path))[field],
         names,
-        'and it is the order'
+        'the order is stored'
       )
       return names.length
     }

@@ -107,7 +107,7 @@ describe('the API and its tokens', () => {
     await apiClient.get('/account')
     const first = await eventually(async () => {
       const at = await getLastUsedAt()
-      assert.ok(at !== null && Math.abs(Date.now() - at) < 10 * 60_000, `used last: ${at}`)
+      assert.ok(at !== null && Math.abs(Date.now() - at) < 10 * 60_000, `last used: ${at}`)
       return at
     })
     for (let i = 0; i < 5; i++) await apiClient.get('/account')
@@ -117,7 +117,7 @@ describe('the API and its tokens', () => {
     await apiClient.get('/account')
     await eventually(async () => {
       const at = await getLastUsedAt()
-      assert.ok((at ?? 0) > before, `used last: ${at}, before that: ${before}`)
+      assert.ok((at ?? 0) > before, `last used: ${at}, previously: ${before}`)
     })
   })
 
@@ -207,7 +207,7 @@ describe('the API', () => {
     assert.deepEqual(
       ids.toSorted(),
       Object.values(OPERATIONS_BY_TEST_FILE).flat().sort(),
-      'each is tried in one of the files'
+      'every operation is covered by a test file'
     )
     for (const { operationId, responses } of operations) {
       assert.match(operationId, /^[a-z][A-Za-z]+$/)
@@ -221,7 +221,7 @@ describe('the API', () => {
     assert.deepEqual(
       [...used].sort(),
       Object.keys(document.components.schemas).sort(),
-      'each schema is used, and there'
+      'every schema is both referenced and defined'
     )
   })
 
@@ -239,7 +239,7 @@ describe('the API', () => {
     for (const code of ['token_expired', 'key_reused', 'precondition_failed', 'rate_limited']) {
       assert.ok(page.text.includes(`id="${code}"`), code)
     }
-    assert.doesNotMatch(page.text, /\{(max|wait|min)\}/, 'numbers, not names of numbers')
+    assert.doesNotMatch(page.text, /\{(max|wait|min)\}/, 'placeholders are filled in')
     for (const name of ['image/jpeg | image/png', 'id="schema-AddedPicture"']) assert.ok(page.text.includes(name))
     for (const [, url = ''] of page.text.matchAll(/(?:src|href|action)="([^"]*)"/g)) assert.match(url, /^[/#]/)
   })

@@ -147,7 +147,7 @@ forEachEngine(
         }
       }
       const knownAsset = await request(`${nextRelease.url}/static/of-the-next-release.0123ABCD.css`)
-      assert.equal(knownAsset.status, 200, 'where it is known, any hash will do')
+      assert.equal(knownAsset.status, 200, 'a release that has the asset accepts any hash')
       assert.equal(knownAsset.headers['cache-control'], 'no-store')
     })
   },

@@ -16,14 +16,14 @@ describe('the log warns when the database refuses', () => {
     await site.database.query('update sessions set last_seen_at = 1')
     await failUpdates('sessions')
     assert.equal((await ana.get('/conta')).status, 200)
-    await waitForWarning('a session was not touched')
+    await waitForWarning('failed to record session activity')
   })
 
   test('to hand out a mail', async t => {
     const ana = await signedIn(t, site.server)
     await failUpdates('mails')
     await ana.post('/recuperar', { email: ana.account.email })
-    await waitForWarning('the mails to be sent could not be read or written')
+    await waitForWarning('failed to access the mail queue')
   })
 
   test('to note that a token was used', async t => {
@@ -31,6 +31,6 @@ describe('the log warns when the database refuses', () => {
     const apiClient = new ApiClient(site.server, await createApiToken(site, account.email, 'read'))
     await failUpdates('tokens')
     assert.equal((await apiClient.get('/lists')).status, 200)
-    await waitForWarning('the use of a token was not noted')
+    await waitForWarning('failed to record token use')
   })
 })

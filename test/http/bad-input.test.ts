@@ -146,7 +146,7 @@ forEachEngine('requests that make no sense', engine => {
     assert.deepEqual(await client.items(), [])
     assert.equal((await send('identity', form)).status, 303)
     const read = await client.send('GET', '/carrinho/', { headers: { 'content-encoding': 'gzip' } })
-    assert.equal(read.status, 200, 'there is no body')
+    assert.equal(read.status, 200, 'a request without a body is accepted')
   })
 
   test('a content type that no form has gets 415', async t => {
@@ -261,7 +261,7 @@ forEachEngine('requests that make no sense', engine => {
       const missing = await request(`${site.server.url}/static/${name}`, { headers: acceptJson })
       assert.equal(missing.status, 404, `/static/${name}`)
     }
-    assert.ok(!site.server.logs.some(line => line.includes('"failed"')), 'nothing was our own fault')
+    assert.ok(!site.server.logs.some(line => line.includes('"request failed"')), 'no internal error was logged')
   })
 
   test('a field that comes twice gets 400', async t => {

@@ -89,7 +89,7 @@ describe('the page for demonstrations', () => {
         getTranslatorForLanguage('pt')('cluster.js.session', { madeOn: site.server.name, server: 'web-other' })
       )
     )
-    assert.ok(!page.includes(client.account.email), 'an audience need not read it')
+    assert.ok(!page.includes(client.account.email), 'the e-mail address is hidden from the audience')
   })
 
   test('is linked from every page that ends with who answered, and from no other', needsOwnProcess, async t => {

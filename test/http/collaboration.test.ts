@@ -72,7 +72,7 @@ forEachEngine('two people on one list', engine => {
     await ines.get('/carrinho/partilhar')
     const [, ruiId = ''] = /name="id" value="(\d+)"/.exec(ines.page) ?? []
     await submit(ines, '/carrinho/partilhar/papel', { id: ruiId, role: 'owner' })
-    assert.match(await getHeading(rui, `${base}/`), /^Lista de Rui Melo/, 'his own first list is another one')
+    assert.match(await getHeading(rui, `${base}/`), /^Lista de Rui Melo/, 'the list does not become his first list')
     assert.match(await getPageText(ines, '/listas/'), /Lista de Rui Melo 1 por comprar · com Rui Melo, Bea/)
   })
 
@@ -81,13 +81,13 @@ forEachEngine('two people on one list', engine => {
     await rui.get(`${base}/`)
     await tick(rui, base, id)
     assert.match(await getPageText(ines, '/carrinho/'), /Leite Mercado · Rui (?!Melo)/)
-    assert.doesNotMatch(await getPageText(rui, `${base}/`), /Mercado · Rui/, 'he knows')
+    assert.doesNotMatch(await getPageText(rui, `${base}/`), /Mercado · Rui/, 'a user’s own tick is not attributed')
 
     await ines.addItem({ tipo: 'Pão', local: '' })
     await tick(ines, '/carrinho', String((await findItemRow(ines, 'Pão'))?.id))
     assert.match(await getPageText(rui, `${base}/`), /Pão Inês/)
     await submit(ines, '/carrinho/quantidade', { step: `${id}:1000` })
-    assert.doesNotMatch(await getPageText(ines, '/carrinho/'), /· (Rui|Inês)/, 'nobody is taken for who ticked it')
+    assert.doesNotMatch(await getPageText(ines, '/carrinho/'), /· (Rui|Inês)/, 'no name is shown after a later change')
   })
 
   test('see on an item’s page who put it there, and who changed it', async t => {
@@ -130,7 +130,11 @@ forEachEngine('two people on one list', engine => {
       path.replace(/\d+/, version => String(Number(version) + 1)),
       {}
     )
-    assert.match(await getPageText(ines, '/carrinho/historico'), /Alteração anulada\./, 'that was her own')
+    assert.match(
+      await getPageText(ines, '/carrinho/historico'),
+      /Alteração anulada\./,
+      'undoing her own change names no one'
+    )
   })
 
   test('are offered to bring back a deleted item only if they may change the list', async t => {

@@ -118,7 +118,7 @@ describe('cookies', () => {
       assert.equal(
         (await identifyList(site.server.url, planted, tlsHeaders)).firstItem,
         undefined,
-        'nor who is signed out'
+        'the planted cookie alone signs no one in'
       )
     }
   })
@@ -149,12 +149,19 @@ describe('cookies', () => {
       for (const cookie of [`${planted}; ${userCookie}`, `${userCookie}; ${planted}`]) {
         const { firstItem, response } = await identifyList(site.server.url, cookie)
         assert.equal(firstItem, 'mine', cookie)
-        assert.ok(!getSetCookies(response).some(line => line.startsWith(SESSION_COOKIE_NAME)), 'and none is taken away')
+        assert.ok(
+          !getSetCookies(response).some(line => line.startsWith(SESSION_COOKIE_NAME)),
+          'no session cookie is cleared'
+        )
       }
     }
     const otherCookie = toCookie(other.cookies.get(SESSION_COOKIE_NAME))
     for (const cookie of [`${otherCookie}; ${userCookie}`, `${userCookie}; ${otherCookie}`]) {
-      assert.equal((await identifyList(site.server.url, cookie)).firstItem, undefined, 'of two people, neither')
+      assert.equal(
+        (await identifyList(site.server.url, cookie)).firstItem,
+        undefined,
+        'valid sessions of two accounts authenticate neither'
+      )
     }
   })
 
@@ -176,7 +183,7 @@ describe('cookies', () => {
       client.moveTo(site.server)
       assert.equal(client.cookies.get(SESSION_COOKIE_NAME), before.get(SESSION_COOKIE_NAME))
       assert.ok(await client.isSignedIn())
-      if (SESSION_SECRET === otherSecret) assert.match(client.page, /class="note/, 'its message was kept, too')
+      if (SESSION_SECRET === otherSecret) assert.match(client.page, /class="note/, 'the flash message survived too')
     }
   })
 
@@ -190,10 +197,13 @@ describe('cookies', () => {
     const response = await client.get('/carrinho/')
     assert.equal(response.status, 200)
     assert.equal(client.cookies.get(`__Host-${SESSION_COOKIE_NAME}`), currentCookie)
-    assert.equal(client.cookies.get(SESSION_COOKIE_NAME), legacyCookie, 'a server of before still finds its own')
+    assert.equal(client.cookies.get(SESSION_COOKIE_NAME), legacyCookie, 'the legacy cookie is kept for older servers')
     assert.match(getSetCookies(response).find(line => line.includes(SESSION_COOKIE_NAME)) ?? '', /Max-Age=51\d{5}/)
     await client.logout()
-    assert.ok(![...client.cookies.keys()].some(name => name.includes(SESSION_COOKIE_NAME)), 'logging out takes both')
+    assert.ok(
+      ![...client.cookies.keys()].some(name => name.includes(SESSION_COOKIE_NAME)),
+      'logout clears both cookies'
+    )
     client.cookies.set(SESSION_COOKIE_NAME, legacyCookie)
     assert.equal(await client.isSignedIn(), false)
 
@@ -203,7 +213,7 @@ describe('cookies', () => {
     assert.equal(plainResponse.status, 200)
     assert.ok(
       !getSetCookies(plainResponse).some(line => line.startsWith(SESSION_COOKIE_NAME)),
-      'which a server of before would refuse'
+      'the cookie is not reissued, as an older server would reject the new one'
     )
   })
 
@@ -271,13 +281,13 @@ describe('a secret in rotation', () => {
             password: 'uma frase comprida'
           }
           client.moveTo(to)
-          assert.equal((await client.post('/signup', form)).status, 303, 'a form of who is signed out')
+          assert.equal((await client.post('/signup', form)).status, 303, 'an anonymous form')
           client.moveTo(from)
           assert.equal((await client.get('/carrinho/')).status, 200, 'a session')
           client.moveTo(to)
-          assert.equal((await client.addItem()).status, 303, 'a form of who is signed in')
+          assert.equal((await client.addItem()).status, 303, 'an authenticated form')
           client.moveTo(from)
-          assert.match((await client.get('/carrinho/')).text, /class="note/, 'a message')
+          assert.match((await client.get('/carrinho/')).text, /class="note/, 'a flash message')
           await client.post('/idioma', { lang: 'en', next: '/' })
           client.moveTo(to)
           assert.match((await client.get('/carrinho/')).text, /<html lang="en/, 'a language')
@@ -315,7 +325,7 @@ describe('headers of answers', () => {
           const secure = await request(`${server.url}${path}`, { headers: tlsHeaders })
           assert.equal(secure.headers['strict-transport-security'], expected, `${HSTS} ${path}`)
           const plain = await request(`${server.url}${path}`)
-          assert.equal(plain.headers['strict-transport-security'], undefined, 'browsers ignore it there')
+          assert.equal(plain.headers['strict-transport-security'], undefined, 'browsers ignore it without TLS')
         }
       }
     }

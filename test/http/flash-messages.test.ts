@@ -33,6 +33,6 @@ test('a message may have another button beside the one that undoes, and each wor
   assert.deepEqual(
     withoutScripts,
     ['/carrinho/', '/carrinho/quantidade', '/carrinho/anular'].map(path => ['items', path]),
-    'without scripts they send the boxes of the rows, too, and the Enter key in these presses none of them'
+    'without JavaScript both submit the rows’ checkboxes too, and neither is the default button'
   )
 })

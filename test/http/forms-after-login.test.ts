@@ -101,7 +101,7 @@ describe('the rows of a list, without scripts, where one has to log in', () => {
           const shown = visibleText(pendingPage.text)
           assert.ok(shown.includes(t('pending.title')) && shown.includes('Leite') && !shown.includes('Pão'), shown)
           assert.match(shown, /Sal[^.]*volta à lista/)
-          assert.deepEqual(await getTickedNames(client, path), ['Sal'], 'nothing is done yet')
+          assert.deepEqual(await getTickedNames(client, path), ['Sal'], 'nothing is saved yet')
           const saved = await submitRowForm(client, `${path}marcar`, parsePendingForm(pendingPage.text))
           const returnUrl = String(saved.headers.location)
           assert.equal(returnUrl.split('?')[0], path)

@@ -39,7 +39,7 @@ describe('a link for guests', () => {
 
   test('shows the list by shop, and of people nothing, to whoever has it', async t => {
     const { ana, guest, link, createdPage } = await setUpGuest(t, { role: 'reader' })
-    assert.match(createdPage, /<svg/, 'with a code for the fridge door')
+    assert.match(createdPage, /<svg/, 'the page shows a QR code')
     const page = await guest.get(link)
     assert.equal(page.status, 200)
     assert.match(visibleText(page.text), /Mercado.*Maçãs.*Padaria.*Pão/s)
@@ -54,7 +54,7 @@ describe('a link for guests', () => {
       'no script that needs an account'
     )
     const links = findTags(page.text, 'a').map(({ href }) => href)
-    assert.deepEqual(links, ['#main'], 'it leads nowhere else')
+    assert.deepEqual(links, ['#main'], 'no links to other pages')
   })
 
   test('refuses what a guest sends who may only see the list', async t => {
@@ -76,7 +76,11 @@ describe('a link for guests', () => {
       assert.equal(saved.headers.location, link)
     }
     assert.match(visibleText((await guest.get(link)).text), /ovos.*Pão.*No cesto.*Maçãs(?!.*Convidado)/s)
-    assert.match(visibleText((await ana.get('/carrinho/')).text), /Maçãs Mercado · Convidado/, 'the row says so, too')
+    assert.match(
+      visibleText((await ana.get('/carrinho/')).text),
+      /Maçãs Mercado · Convidado/,
+      'the row is attributed to the guest'
+    )
     assert.deepEqual((await ana.items()).map(({ tipo, quantidade }) => `${quantidade} ${tipo}`).sort(), [
       '1 Pão',
       '2 Maçãs',
@@ -97,7 +101,7 @@ describe('a link for guests', () => {
 
     const untickForm = buildGuestForm((await guest.get(link)).text, { press: ['Maçãs'] })
     assert.equal((await guest.postRaw(link, untickForm)).status, 303)
-    assert.doesNotMatch(visibleText((await guest.get(link)).text), /No cesto/, 'what was ticked can be unticked')
+    assert.doesNotMatch(visibleText((await guest.get(link)).text), /No cesto/, 'a ticked item can be unticked')
   })
 
   test('says at the field what cannot be added, and saves the boxes', async t => {
@@ -162,7 +166,7 @@ describe('a link for guests', () => {
     assert.equal((await guest.get(expiringLink)).status, 410)
 
     assert.equal((await guest.get('/p/nunca-existiu')).status, 404)
-    assert.equal((await guest.get(link.slice(0, -1))).status, 404, 'cut')
+    assert.equal((await guest.get(link.slice(0, -1))).status, 404, 'truncated link')
     assert.equal((await ana.post('/carrinho/partilhar', { guest: '1', days: '9999' })).status, 400)
   })
 

@@ -87,7 +87,7 @@ describe('the history of a list', () => {
     }
     const page = visibleText((await client.get('/carrinho/historico')).text)
     assert.ok(page.includes('Pôs no cesto «Pão».') && page.includes(client.account.name))
-    assert.match(page, /um ano e depois apagam-se/, 'it says how long it is kept')
+    assert.match(page, /um ano e depois apagam-se/, 'the page states the retention period')
 
     for (const [language, expected] of [
       ['en', 'Put “Pão” in the basket.'],
@@ -119,11 +119,11 @@ describe('the history of a list', () => {
     const [ticks = ''] = lines
     assert.match(visibleText(ticks), /4 artigos/)
     const [link] = findTags(ticks, 'a')
-    assert.equal(link?.href, '/carrinho/historico/8', 'the sentence leads to the list at that moment')
+    assert.equal(link?.href, '/carrinho/historico/8', 'the entry links to the list at that version')
     const [button] = findTags(ticks, 'button')
-    assert.match(button?.['aria-label'] ?? '', /^Anular: .*4 artigos/, 'it says what is undone')
-    assert.doesNotMatch(visibleText(text), /altera[^ ]+ \d/i, 'no numbers of versions')
-    assert.equal(findTags(text, 'h2').filter(({ hidden }) => hidden === undefined).length, 1, 'a heading a day')
+    assert.match(button?.['aria-label'] ?? '', /^Anular: .*4 artigos/, 'the label names the change')
+    assert.doesNotMatch(visibleText(text), /altera[^ ]+ \d/i, 'no version numbers')
+    assert.equal(findTags(text, 'h2').filter(({ hidden }) => hidden === undefined).length, 1, 'one heading per day')
     const form = { operation: client.hidden('operation') ?? '', from: button?.value ?? '' }
     assert.equal((await client.post('/carrinho/historico/8/anular', form)).status, 303)
     const rows = (await client.items()) as unknown as { done: boolean }[]
@@ -212,7 +212,7 @@ describe('the history of a list', () => {
     assert.deepEqual(await getItemNames(client), ['dois', 'um'])
     const [latest] = await getTexts(client)
     assert.equal(latest, getTranslatorForLanguage('pt')('history.restoredVersion'))
-    assert.equal((await getHistory(client)).version, 5, 'sent twice, done once')
+    assert.equal((await getHistory(client)).version, 5, 'sent twice, applied once')
     assert.equal((await submitAction(client, '5/anular')).status, 303)
     assert.deepEqual(await getItemNames(client), ['dois', 'três'])
   })

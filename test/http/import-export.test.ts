@@ -49,7 +49,7 @@ describe('lists as files', () => {
     const previewText = visibleText(preview.text)
     for (const expected of ['batatas', '2 kg', 'leite', '<b>pão</b>'])
       assert.ok(previewText.includes(expected), expected)
-    assert.deepEqual(await getListNames(client), [], 'nothing was made')
+    assert.deepEqual(await getListNames(client), [], 'the preview creates no list')
 
     const imported = await submitImport(client, { text, name: 'Casa', do: 'import' })
     assert.equal(imported.status, 303, visibleText(imported.text))

@@ -171,7 +171,7 @@ describe('changing an item', () => {
     assert.equal(
       (await client.get(`/carrinho/artigo/${id}`)).status,
       303,
-      'it was there: what became of it is told on the list'
+      'a deleted item redirects to the list, which explains what happened'
     )
     assert.equal((await client.get('/carrinho/artigo/999999')).status, 404)
   })

@@ -224,7 +224,7 @@ forEachEngine('the list', engine => {
     const form = itemForm(client, { note })
     const expired = await client.postRaw('/carrinho/', { ...form, csrf_token: 'old' })
     assert.equal(expired.status, 403)
-    assert.ok(expired.text.includes(`>\n${escaped}</textarea>`), 'in the form that is sent again')
+    assert.ok(expired.text.includes(`>\n${escaped}</textarea>`), 'in the resubmission form')
     client.cookies.clear()
     const signedOut = await client.postRaw('/carrinho/', { ...form, operation: 'abc' })
     assert.equal(signedOut.status, 302)
@@ -284,13 +284,14 @@ forEachEngine('the list', engine => {
       assert.equal(input?.['aria-invalid'], 'true')
       const describedBy = (input?.['aria-describedby'] ?? '').split(' ').at(-1)
       const message = new RegExp(`id="${describedBy}"[^>]*>\\s*[^<\\s]`)
-      assert.match(response.text, message, 'there is a message at the field')
+      assert.match(response.text, message, 'the field has an error message')
       for (const other of Object.keys(valid) as (keyof typeof valid)[]) {
         if (other === field) continue
         assert.equal(findInput(response.text, other)?.value, valid[other])
         assert.equal(findInput(response.text, other)?.['aria-invalid'], undefined)
       }
-      if (/^[ -~]+$/.test(value) && value.trim()) assert.equal(input?.value, value, 'what was wrong is kept as well')
+      if (/^[ -~]+$/.test(value) && value.trim())
+        assert.equal(input?.value, value, 'the invalid value is preserved too')
       const asJson = await client.post('/carrinho/', form, acceptJson)
       assert.equal(asJson.status, 400)
       const body = asJson.json() as { error: string; message: string; fields: Record<string, string> }

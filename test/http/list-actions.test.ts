@@ -26,7 +26,7 @@ forEachEngine('the rows of a list', engine => {
     }
     await client.postJson('/carrinho/marcar', { done: [], open: [id] })
     await client.postJson('/carrinho/marcar', body)
-    assert.equal((await findItemRow(client, 'Leite'))?.done, false, 'a repetition comes late, and changes nothing')
+    assert.equal((await findItemRow(client, 'Leite'))?.done, false, 'a late retry changes nothing')
   })
 
   test('are not said to be done with by a request that names nothing to do to them', async t => {
@@ -74,7 +74,7 @@ forEachEngine('the rows of a list', engine => {
     ] as const) {
       const result = (await client.postJson(`/carrinho/${action}`, body)).json() as Record<string, unknown>
       assert.match(String(result.message), /«Leite» já não está na lista/)
-      assert.equal(result.version, undefined, 'nothing was done')
+      assert.equal(result.version, undefined, 'nothing was changed')
       assert.equal((await client.postJson('/carrinho/anular', { version: result.removedBy })).status, 200)
       assert.ok(await findItemRow(client, 'Leite'))
       await client.postJson('/apagar_artigo', { id })
@@ -174,7 +174,7 @@ forEachEngine('the rows of a list', engine => {
     const [first, second] = [await readPage(1), await readPage(2)]
     assert.deepEqual([first.open, first.ticked.length, first.hasNext], [500, 30, true])
     assert.deepEqual([second.open, second.ticked.length, second.hasNext], [20, 30, false])
-    assert.equal(first.ticked[0], 'cesto 30;', 'the latest first')
+    assert.equal(first.ticked[0], 'cesto 30;', 'newest first')
     assert.match(first.text, /No cesto: 30 artigos/)
     await submitRowForm(client, '/carrinho/limpar', await buildRowForm(client, '/carrinho/', ...first.ticked))
     assert.equal((await getItemRows(client)).length, 520)

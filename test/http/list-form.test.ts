@@ -170,7 +170,7 @@ describe('the rows of a list, without scripts', () => {
       ...(await buildRowForm(client, '/carrinho/', 'Leite')),
       ['id', String(milk?.id)]
     ])
-    assert.deepEqual(await getTickedNames(), [], 'Pão was unticked, and Leite is gone')
+    assert.deepEqual(await getTickedNames(), [], 'Pão was unticked, and Leite was deleted')
     await submitRowForm(client, '/carrinho/', [...(await buildRowForm(client, '/carrinho/', 'Pão')), ['entry', 'Chá']])
     assert.deepEqual(await getTickedNames(), ['Pão'])
     assert.ok(await findItemRow(client, 'Chá'))
@@ -209,7 +209,7 @@ describe('the rows of a list, without scripts', () => {
     assert.equal(findInput(invalid.text, 'product_type')?.value, 'Ovos')
     assert.equal(findInput(invalid.text, 'entry')?.value, 'arroz')
     assert.deepEqual(await getNames(), ['Leite', 'Pão', 'Sal', 'laranjas'])
-    assert.equal((await findItemRow(client, 'Leite'))?.done, true, 'its box was sent, too')
+    assert.equal((await findItemRow(client, 'Leite'))?.done, true, 'the tick was saved too')
     // The Enter key on a box.
     await submitRowForm(client, '/carrinho/', [
       ...(await buildRowForm(client, '/carrinho/', 'Leite', 'Sal')),
@@ -222,7 +222,7 @@ describe('the rows of a list, without scripts', () => {
       ['entry', ''],
       ...buildFields('')
     ])
-    assert.equal(empty.status, 400, 'nothing was written and nothing ticked')
+    assert.equal(empty.status, 400, 'no text and no new tick')
   })
 
   test('a form that is sent again ticks and counts once, and does not take back what somebody did since', async t => {

@@ -67,11 +67,15 @@ forEachEngine('lists', engine => {
       await client.post(`/listas/${id}/marcar`, { done: bread })
     ]) {
       assert.equal(stale.status, 404)
-      assert.match(visibleText(stale.text), /já não está aqui.*30 dias.*recuperá-la/s, 'a tab that had it open is told')
+      assert.match(
+        visibleText(stale.text),
+        /já não está aqui.*30 dias.*recuperá-la/s,
+        'a stale tab gets an explanation'
+      )
       assert.ok(findTags(stale.text, 'a').some(({ href }) => href === '/listas/'))
     }
     const page = await client.get('/listas/')
-    assert.ok(page.text.includes(`action="/listas/${id}/recuperar"`), 'the way back stands where it was deleted')
+    assert.ok(page.text.includes(`action="/listas/${id}/recuperar"`), 'the overview offers to restore the list')
     assert.equal((await client.get(`/listas/${id}/opcoes`)).status, 404)
     const restored = await submitForm(client, `/listas/${id}/recuperar`)
     assert.equal(restored.headers.location, `/listas/${id}/`)
@@ -110,7 +114,7 @@ forEachEngine('lists', engine => {
     )
     const other = await client.post('/listas/', { name: 'Outra', operation })
     assert.equal(other.status, 409)
-    assert.equal(findInput(other.text, 'name')?.value, 'Outra', 'what was typed is kept')
+    assert.equal(findInput(other.text, 'name')?.value, 'Outra', 'the input is preserved')
     assert.notEqual(findInput(other.text, 'operation')?.value, operation)
     assert.equal((await getAllLists(client)).lists.length, 2)
   })
@@ -192,7 +196,7 @@ forEachEngine('lists', engine => {
     const id = await createListViaForm(client, 'Última')
     const owner = await getAccountId(site, client)
     await client.get('/carrinho/')
-    assert.equal(client.cookies.get('carrinho_list'), undefined, 'there is nothing to remember of the first list')
+    assert.equal(client.cookies.get('carrinho_list'), undefined, 'the first list sets no cookie')
     await client.get(`/listas/${id}/`)
     await client.getJson('/carrinho/')
     await client.get('/listas/')

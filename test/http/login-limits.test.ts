@@ -13,11 +13,11 @@ forEachEngine('failed logins', engine => {
       assert.notEqual(response.status, 429, `failure ${failure}`)
     }
     const response = await attacker.tryLogin(client.account)
-    assert.equal(response.status, 429, 'even the right password waits')
+    assert.equal(response.status, 429, 'even the correct password is throttled')
     const seconds = Number(response.headers['retry-after'])
     assert.ok(Number.isInteger(seconds) && seconds > 0 && seconds <= 15 * 60, `Retry-After: ${seconds}`)
     assert.match(visibleText(response.text), /\d/)
-    assert.ok(await client.isSignedIn(), 'who is signed in stays so')
+    assert.ok(await client.isSignedIn(), 'existing sessions remain valid')
     assert.equal((await client.addItem()).status, 303)
   })
 
@@ -41,7 +41,7 @@ forEachEngine('failed logins', engine => {
       const responses = await Promise.all(Array.from({ length: 20 }, guess))
       statuses.push(...responses.map(response => response.status))
     }
-    assert.ok(statuses.includes(429), 'it was never told to wait')
+    assert.ok(statuses.includes(429), 'never throttled')
     assert.equal((await guess()).status, 429)
     const { account } = await signedIn(t, site.server)
     await new Client(t, site.server).login(account)

@@ -35,7 +35,7 @@ describe('membership changes in the history', () => {
       'Eva: Joined the list.',
       'Ana: Made Eva the owner.'
     ])
-    assert.doesNotMatch(eva.page, /\/anular"/, 'they cannot be undone')
+    assert.doesNotMatch(eva.page, /\/anular"/, 'membership changes cannot be undone')
     assert.equal((await eva.get(`${base}/historico/1`)).status, 200)
   })
 

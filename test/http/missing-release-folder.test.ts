@@ -54,7 +54,7 @@ forEachEngine(
           email: 'ana@example.org',
           password: 'password1234'
         })
-        assert.equal(rejected.status, 400, 'passwords are compared with the common ones')
+        assert.equal(rejected.status, 400, 'the list of common passwords is still available')
         const publicPaths = ['/', '/nowhere', '/login', '/signup', '/servidor', '/cluster']
         const signedOut = new Set<string>()
         for (const path of publicPaths) signedOut.add(path)
@@ -81,7 +81,7 @@ forEachEngine(
         ])
         await crawl(client, visited)
         for (const path of ['/carrinho/historico', '/carrinho/habituais', '/carrinho/imprimir', '/conta/tokens']) {
-          assert.ok(visited.has(path), `${path} was led to from none of ${[...visited].join(' ')}`)
+          assert.ok(visited.has(path), `${path} is linked from none of ${[...visited].join(' ')}`)
         }
         assert.ok([...visited].some(path => path.endsWith('/fotografias')))
         assert.ok([...visited].some(path => /^\/static\/app\.\w+\.js$/.test(path)))

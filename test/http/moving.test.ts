@@ -39,7 +39,7 @@ forEachEngine('moving, copying and filling', engine => {
       assert.equal((await submitForm(client, path, form)).status, 303)
       assert.deepEqual(await countItems(), expected, path)
       await undo()
-      assert.deepEqual(await countItems(), [1, 0], `${path} taken back`)
+      assert.deepEqual(await countItems(), [1, 0], `${path} undone`)
     }
   })
 
@@ -63,10 +63,10 @@ forEachEngine('moving, copying and filling', engine => {
     const selectAll = await client.postRaw('/carrinho/mover', form(['id', String(id)], ['do', 'todos']))
     assert.equal(selectAll.status, 200)
     assert.deepEqual(getSelectedIds(selectAll.text).sort(), (await getItemIds(client)).map(String).sort())
-    assert.match(selectAll.text, new RegExp(`<option value="${party}" selected`), 'the list that was chosen stays')
+    assert.match(selectAll.text, new RegExp(`<option value="${party}" selected`), 'the destination stays selected')
     const selectNone = await client.postRaw('/carrinho/mover', form(['id', String(id)], ['do', 'nenhum']))
     assert.deepEqual(getSelectedIds(selectNone.text), [])
-    assert.equal((await client.items()).length, 3, 'nothing was moved by choosing')
+    assert.equal((await client.items()).length, 3, 'selecting moves nothing')
     const ids = getSelectedIds(selectAll.text).map((value = ''): [string, string] => ['id', value])
     assert.equal((await client.postRaw('/carrinho/mover', form(...ids, ['do', 'mover']))).status, 303)
     assert.deepEqual(await queryItemNames(site, client, party), ['Leite', 'Pão', 'Sal'])
@@ -127,7 +127,7 @@ forEachEngine('moving, copying and filling', engine => {
     const overview = await getAllLists(client)
     assert.deepEqual([overview.lists.length, overview.templates.map(({ name }) => name)], [1, ['O costume']])
     const options = await client.get('/carrinho/opcoes')
-    assert.ok(options.text.includes('action="/listas/encher"'), 'offered where it is filled')
+    assert.ok(options.text.includes('action="/listas/encher"'), 'the list options offer to fill the list')
     const filled = await client.post('/listas/encher', {
       from: String(template),
       to: 'first',
@@ -174,7 +174,7 @@ forEachEngine('moving, copying and filling', engine => {
     await client.addItem({ tipo: 'Sal' })
     const [salt = ''] = await getItemIds(client)
     const page = await client.get(`/carrinho/mover?artigo=${salt}`)
-    assert.equal(findTags(page.text, 'input').find(({ name }) => name === 'id')?.checked, '', 'chosen already')
+    assert.equal(findTags(page.text, 'input').find(({ name }) => name === 'id')?.checked, '', 'preselected')
     const operation = client.hidden('operation') ?? ''
     const noTarget = await client.post('/carrinho/mover', { id: salt, to: '', do: 'mover', operation })
     assert.equal(noTarget.status, 400)

@@ -13,7 +13,7 @@ async function crawlButtons(client: Client, start: string): Promise<FormSubmissi
     if (visited.has(path)) continue
     visited.add(path)
     const { status, text, headers } = await client.get(path)
-    assert.ok(status < 400, `${path} is ${status}`)
+    assert.ok(status < 400, `${path} returned ${status}`)
     if (!headers['content-type']?.startsWith('text/html')) continue
     const html = text.replace(/<fieldset[^>]* disabled>[\s\S]*?<\/fieldset>|<template[\s\S]*?<\/template>/g, '')
     for (const form of parseForms(html)) {
@@ -48,7 +48,7 @@ describe('the pages of a list', () => {
           [value].flat().map((entry): [string, string] => [name, entry])
         )
         const { status } = await rui.postRaw(path, pairs)
-        assert.ok(![403, 404, 405].includes(status) && status < 500, `${path} is ${status}`)
+        assert.ok(![403, 404, 405].includes(status) && status < 500, `${path} returned ${status}`)
       }
     })
   }

@@ -176,7 +176,7 @@ forEachEngine('signing in by OpenID Connect', engine => {
     const login = site.provider.add(`not ${email}`, { email, name: 'Somebody else' })
     const otherClient = new Client(t, site.server)
     await signInViaProvider(t, site, otherClient, login)
-    assert.equal(await otherClient.isSignedIn(), true, 'nobody had that e-mail')
+    assert.equal(await otherClient.isSignedIn(), true, 'the e-mail address was unused')
 
     const owner = new Client(t, site.server)
     await owner.get('/recuperar')
@@ -206,7 +206,10 @@ forEachEngine('signing in by OpenID Connect', engine => {
     await ana.get('/conta/openid')
     await ana.post('/conta/openid/palavra-passe', form)
     await ana.get('/conta/openid')
-    assert.ok(visibleText(ana.page).includes(translate('openid.choose.first', { name })), 'not without the provider')
+    assert.ok(
+      visibleText(ana.page).includes(translate('openid.choose.first', { name })),
+      'requires signing in at the provider again'
+    )
 
     const { response } = await signInViaProvider(t, site, ana, login, { from: '/conta/openid/entrar' })
     assert.equal(response.headers.location, '/conta/openid')
@@ -219,7 +222,7 @@ forEachEngine('signing in by OpenID Connect', engine => {
     assert.equal((await ana.post('/conta/apagar', { password: newPassword })).headers.location, '/')
     const secondClient = new Client(t, site.server)
     await signInViaProvider(t, site, secondClient, login)
-    assert.deepEqual(await secondClient.items(), [], 'another account')
+    assert.deepEqual(await secondClient.items(), [], 'a new account was created')
   })
 })
 
@@ -301,7 +304,11 @@ describe('signing in by OpenID Connect', () => {
     await assertLoginPageShows(otherClient, (await otherClient.get(path)).headers.location, staleMessage)
 
     assert.equal((await client.get(path)).headers.location, '/carrinho/')
-    assert.equal((await client.get(path)).headers.location, '/carrinho/', 'who went back is in still')
+    assert.equal(
+      (await client.get(path)).headers.location,
+      '/carrinho/',
+      'reloading the callback keeps the user signed in'
+    )
     const thief = new Client(t, site.server)
     thief.cookies.set(...pendingCookie)
     await assertLoginPageShows(thief, (await thief.get(path)).headers.location, staleMessage)

@@ -145,7 +145,7 @@ forEachEngine('health and identity', engine => {
       assert.match(response.text, /^carrinho_ready/m)
       assert.equal(response.headers['cache-control'], 'no-store')
     }
-    assert.equal((await request(`${server.url}/health/ready`)).status, 200, 'health needs none')
+    assert.equal((await request(`${server.url}/health/ready`)).status, 200, 'health checks need no token')
     assert.ok(!server.logs.join('\n').includes(token))
   })
 

@@ -25,7 +25,7 @@ describe('a weak password', () => {
         await client.get('/signup')
         const response = await client.post('/signup', { ...account, password })
         assertRejected(response, 'password', password, getTranslatorForLanguage(language)(key))
-        assert.equal(findInput(response.text, 'email')?.value, account.email, 'what was typed is kept')
+        assert.equal(findInput(response.text, 'email')?.value, account.email, 'the e-mail input is preserved')
       }
     })
 
@@ -57,7 +57,7 @@ describe('a weak password', () => {
     assert.equal(response.status, 400, password)
     const input = findInput(response.text, field)
     assert.equal(input?.['aria-invalid'], 'true', password)
-    assert.equal(input?.value, '', 'it is not sent back')
+    assert.equal(input?.value, '', 'the password is not echoed')
     assert.ok(visibleText(response.text).includes(message), `${message} for ${password}`)
   }
 

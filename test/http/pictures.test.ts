@@ -175,7 +175,7 @@ forEachEngine('pictures of an item', engine => {
     const [first, second] = await Promise.all([send(picture), send(picture)])
     assert.deepEqual([first.status, second.status], [200, 200], first.text + second.text)
     assert.equal((first.json() as { version: number }).version, (second.json() as { version: number }).version)
-    assert.equal((await send(await createPhoto())).status, 409, 'the key stands for the other picture')
+    assert.equal((await send(await createPhoto())).status, 409, 'the key was used for another picture')
     const count = (await listPictureFiles(folder)).length
     await addPictureViaForm(client, id, picture)
     assert.equal(findPicturePaths((await client.get(page)).text).length, 1)

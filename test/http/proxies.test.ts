@@ -234,7 +234,7 @@ forEachEngine(
           isTls: true
         }
       ] as HaproxyCase[]) {
-        const label = rules.join('; ') || 'nothing but the request'
+        const label = rules.join('; ') || 'no rules'
         const addsForwardedFor = !label.includes('Forwarded for')
         const haproxy = await startHaproxy(
           t,

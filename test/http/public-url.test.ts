@@ -28,7 +28,7 @@ test('each link that leaves the site begins with PUBLIC_URL, whatever the reques
     const { text } = await send('text/html')
     const [link = ''] = new RegExp(`${ORIGIN}/${path}/[\\w-]+`).exec(text) ?? []
     assert.ok(text.includes(`\n${link}</textarea>`), 'the text to share')
-    assert.ok(text.includes(renderSVG(link, { border: 2, pixelSize: 4 })), 'the code for a camera')
+    assert.ok(text.includes(renderSVG(link, { border: 2, pixelSize: 4 })), 'the QR code')
     assert.ok(!text.includes('evil.example'))
     const { url } = (await send('application/json')).json() as { url: string }
     assert.ok(url.startsWith(`${ORIGIN}/${path}/`), url)

@@ -20,7 +20,7 @@ describe('quick entry', () => {
       { tipo: oranges?.tipo, thousandths: oranges?.thousandths, unit: oranges?.unit, local: oranges?.local },
       { tipo: 'laranjas', thousandths: 1500, unit: 'kg', local: 'Pingo Doce' }
     )
-    assert.equal(oranges?.quantidade, 2, 'the guide’s column is filled')
+    assert.equal(oranges?.quantidade, 2, 'the legacy quantity column is filled')
     assert.ok((await getListText(client)).includes('Adicionado: laranjas, 1,5 kg, Pingo Doce.'))
     assert.equal((await submitEntry(client, '7up\nleite 0%\n3x ovos @Mercado')).status, 303)
     assert.deepEqual((await getItemRows(client)).map(({ tipo }) => tipo).sort(), [
@@ -32,7 +32,7 @@ describe('quick entry', () => {
     const rejected = await submitEntry(client, `manteiga\n@Lidl\n${'x'.repeat(141)}`)
     assert.equal(rejected.status, 400)
     assert.match(visibleText(rejected.text), /Linha 2/)
-    assert.ok(rejected.text.includes('manteiga\n@Lidl'), 'what was typed is kept')
+    assert.ok(rejected.text.includes('manteiga\n@Lidl'), 'the input is preserved')
     assert.equal((await getItemRows(client)).length, 4)
   })
 
@@ -42,7 +42,7 @@ describe('quick entry', () => {
       const rejected = await submitEntry(client, entry)
       assert.equal(rejected.status, 400, entry)
       assert.match(visibleText(rejected.text), /Falta o artigo/)
-      assert.ok(rejected.text.includes(`${entry}</textarea>`), 'what was typed is kept')
+      assert.ok(rejected.text.includes(`${entry}</textarea>`), 'the input is preserved')
       const jsonResponse = await client.postJson('/carrinho/', { entry })
       assert.match(String((jsonResponse.json() as { fields: Record<string, string> }).fields.entry), /Falta o artigo/)
     }
@@ -88,7 +88,7 @@ describe('quick entry', () => {
     const summarise = async () =>
       (await getItemRows(client)).map(({ tipo, thousandths }) => `${tipo} ${Number(thousandths) / 1000}`).sort()
     await submitEntry(client, '19 Crimes')
-    assert.deepEqual(await summarise(), ['Crimes 19'], 'nobody knows it yet')
+    assert.deepEqual(await summarise(), ['Crimes 19'], 'the name is not known yet')
     await client.postJson('/apagar_artigo', { id: (await getItemRows(client))[0]?.id })
     await submitEntry(client, '"19 Crimes"')
     await submitEntry(client, '19 crimes')
@@ -294,7 +294,7 @@ describe('quick entry', () => {
     assert.deepEqual(
       await summarise(),
       ['leite true', 'ovos true', 'pão false', 'pão true'],
-      'what is to buy is not ticked'
+      'the existing unticked item stays unticked'
     )
     await submitEntry(client, 'leite')
     assert.match(await submitUndo(client), /Anulado/)

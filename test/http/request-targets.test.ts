@@ -14,7 +14,7 @@ function sendRaw(port: number, bytes: string): Promise<RawResponse> {
   return new Promise((resolve, reject) => {
     const chunks: Buffer[] = []
     const socket = net.connect(port, '127.0.0.1', () => socket.write(Buffer.from(bytes, 'latin1')))
-    socket.setTimeout(TIMEOUTS.response, () => socket.destroy(new Error('no answer')))
+    socket.setTimeout(TIMEOUTS.response, () => socket.destroy(new Error('no response')))
     socket.on('data', chunk => chunks.push(chunk))
     socket.once('error', reject)
     socket.once('close', () => {
@@ -56,7 +56,7 @@ describe('a request for what is no path', () => {
 
   test('is in the log as one that was refused', async () => {
     await send('GET /%log HTTP/1.1')
-    await eventually(() => assert.ok(site.server.logs.some(line => line.includes('refused at the URL'))))
+    await eventually(() => assert.ok(site.server.logs.some(line => line.includes('rejected malformed URL'))))
   })
 
   test('with two slashes in front is not found, and leads to no other host', async () => {

@@ -53,7 +53,7 @@ const ROUTES_BY_ACCESS = {
     GET /static/*
     GET /whoami
     GET /worker.js`,
-  'who has the link': `
+  'link holder': `
     GET POST /convite/:token
     GET POST /p/:token
     POST /p/:token/marcar
@@ -192,7 +192,7 @@ const isApiRoute = ({ url }: Pick<Route, 'url'>) => url.startsWith('/api/v1')
 const routesWithHead = ROUTES.flatMap(route =>
   route.method === 'GET' ? [route, { ...route, method: 'HEAD' }] : [route]
 )
-const authenticatedRoutes = routesWithHead.filter(({ access }) => access !== 'public' && access !== 'who has the link')
+const authenticatedRoutes = routesWithHead.filter(({ access }) => access !== 'public' && access !== 'link holder')
 
 const ROLES = ['reader', 'writer', 'owner'] as const
 type Role = (typeof ROLES)[number]
@@ -381,10 +381,10 @@ forEachEngine('who may what', engine => {
     ]
     const guests = [
       { label: 'signed out', path: undefined },
-      { label: 'a guest who may see the list', path: readLink.path, getStatus: 200, postStatus: 403 },
-      { label: 'a guest who may change it', path: writeLink.path, getStatus: 200, postStatus: 303 },
+      { label: 'a guest with a read-only link', path: readLink.path, getStatus: 200, postStatus: 403 },
+      { label: 'a guest with a writable link', path: writeLink.path, getStatus: 200, postStatus: 303 },
       { label: 'a guest whose link was revoked', path: revoked.path, getStatus: 410, postStatus: 410 },
-      { label: 'a guest whose link has ended', path: expired.path, getStatus: 410, postStatus: 410 }
+      { label: 'a guest whose link has expired', path: expired.path, getStatus: 410, postStatus: 410 }
     ].map(guest => ({ ...guest, client: new Client(t, site) }))
     for (const { client, path } of guests) assert.equal((await client.get(path ?? '/login')).status, 200)
     await owner.client.get(`/listas/${shared.list}/partilhar`)
@@ -396,7 +396,7 @@ forEachEngine('who may what', engine => {
         const { status, headers, text } = await callRoute(client, undefined, route, shared)
         const isPage = isRead(route) && !isApiRoute(route) && route.url !== '/eventos'
         const isRejected = isPage ? headers.location?.startsWith('/login?') : status === 401
-        assert.ok(isRejected && !text.includes(SECRET), `${label}: ${formatRoute(route)} is ${status}`)
+        assert.ok(isRejected && !text.includes(SECRET), `${label}: ${formatRoute(route)} returned ${status}`)
       }
       if (path === undefined) continue
       const page = await client.get(path)
@@ -414,20 +414,23 @@ forEachEngine('who may what', engine => {
       const { status, headers } = await callRoute(client, undefined, route, {} as SharedList)
       const isDenied =
         status === 401 || status === 403 || headers.location?.endsWith(`next=${encodeURIComponent(route.url)}`)
-      assert.ok(status < 500 && !isDenied, `${formatRoute(route)} is ${status} ${headers.location}`)
+      assert.ok(status < 500 && !isDenied, `${formatRoute(route)} returned ${status} ${headers.location}`)
     }
   })
 
-  for (const caller of ['stranger', 'former member'] as const) {
+  for (const caller of ['non-member', 'former member'] as const) {
     test(`answers a ${caller} as it does where there is no such list`, async () => {
       const [owner, user] = [await createUser(), await createUser()]
-      const shared = await createSharedList(owner, caller === 'stranger' ? [] : [[user, 'writer']])
+      const shared = await createSharedList(owner, caller === 'non-member' ? [] : [[user, 'writer']])
       const member = shared.members.get(user)
       if (member) assert.equal((await owner.apiClient.delete(`/lists/${shared.list}/members/${member}`)).status, 200)
       const before = await snapshot(owner, shared)
       for (const route of authenticatedRoutes) {
         const response = await callRouteAs(user, route, shared)
-        assert.ok(!response.text.includes(SECRET) && !response.text.includes('.jpg'), `${formatRoute(route)} shows it`)
+        assert.ok(
+          !response.text.includes(SECRET) && !response.text.includes('.jpg'),
+          `${formatRoute(route)} leaks the list`
+        )
         if (route.url === '/eventos') assert.ok(!response.text.includes(`"list":${shared.list},`))
         if (!isListRoute(route)) continue
         const unknownListResponse = await callRouteAs(user, route, { ...shared, list: '999999999' })
@@ -439,12 +442,12 @@ forEachEngine('who may what', engine => {
     })
   }
 
-  for (const caller of ['stranger', 'former member', 'reader'] as const) {
+  for (const caller of ['non-member', 'former member', 'reader'] as const) {
     test(`lets no ${caller} reach a list, its items or its pictures by way of a list of their own`, async () => {
       const [owner, user] = [await createUser(), await createUser()]
       const shared = await createSharedList(
         owner,
-        caller === 'stranger' ? [] : [[user, caller === 'reader' ? caller : 'writer']]
+        caller === 'non-member' ? [] : [[user, caller === 'reader' ? caller : 'writer']]
       )
       if (caller === 'former member')
         await owner.apiClient.delete(`/lists/${shared.list}/members/${shared.members.get(user)}`)
@@ -464,7 +467,7 @@ forEachEngine('who may what', engine => {
       )) {
         const item = await createAt(`/lists/${list}/items`)
         const { status } = await callRouteAs(user, route, { ...shared, list, item, other: shared.list })
-        assert.ok(status !== 400 && status < 500, `${formatRoute(route)} is ${status}`)
+        assert.ok(status !== 400 && status < 500, `${formatRoute(route)} returned ${status}`)
       }
       if (caller !== 'reader') assert.ok(!(await user.apiClient.get('/export')).text.includes(SECRET))
       assert.deepEqual(await snapshot(owner, shared), before)
@@ -524,8 +527,8 @@ forEachEngine('who may what', engine => {
         const forbidden = isRead(route) && !isApiRoute(route) ? /^403 / : /^403 .*"not_allowed"/
         if (!isAllowed) assert.match(`${status} ${text}`, forbidden, formatRoute(route))
         else if (isRead(route))
-          assert.ok(status === 200 || route.url.endsWith('/marcados'), `${formatRoute(route)} is ${status}`)
-        else assert.ok(![401, 403].includes(status) && status < 500, `${formatRoute(route)} is ${status}`)
+          assert.ok(status === 200 || route.url.endsWith('/marcados'), `${formatRoute(route)} returned ${status}`)
+        else assert.ok(![401, 403].includes(status) && status < 500, `${formatRoute(route)} returned ${status}`)
       }
     })
   }
@@ -539,7 +542,7 @@ forEachEngine('who may what', engine => {
     }
     for (const route of authenticatedRoutes.filter(isApiRoute)) {
       const { status } = await callRoute(client, readOnlyUser, route, shared)
-      assert.equal(status === 403, !isRead(route), `${formatRoute(route)} is ${status}`)
+      assert.equal(status === 403, !isRead(route), `${formatRoute(route)} returned ${status}`)
     }
   })
 })

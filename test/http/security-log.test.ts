@@ -79,7 +79,7 @@ forEachEngine('the log of what concerns security', engine => {
     const lines = site.server.logs.filter(line => line.includes(String(signedUp?.reqId)))
     assert.ok(
       lines.every(line => line.split('"reqId"').length === 2),
-      'a line names its request once'
+      'each line has reqId once'
     )
     recordCookies()
 

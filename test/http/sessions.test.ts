@@ -24,12 +24,12 @@ forEachEngine('sessions', engine => {
     const stolen = new Map(client.cookies)
     const confirmationPage = await client.get('/logout')
     assert.equal(confirmationPage.status, 200)
-    assert.ok(await client.isSignedIn(), 'a link alone signs nobody out')
+    assert.ok(await client.isSignedIn(), 'a GET does not log out')
     await client.logout()
     assert.equal(await client.isSignedIn(), false)
     const thief = new Client(t, site.server)
     for (const [name, value] of stolen) thief.cookies.set(name, value)
-    assert.equal(await thief.isSignedIn(), false, 'the old cookie, sent again, is signed out')
+    assert.equal(await thief.isSignedIn(), false, 'the old cookie is no longer valid')
   })
 
   test('signing in replaces the session, so that a planted one is worth nothing', async t => {
@@ -75,23 +75,23 @@ forEachEngine('sessions', engine => {
     const page = await client.get('/conta')
     assert.equal(page.status, 200)
     assert.ok(visibleText(page.text).includes(client.account.email))
-    assert.ok(visibleText(page.text).includes(phone.address), 'it tells from where the other one is')
-    assert.ok(!visibleText(page.text).includes(otherUser.address), 'it tells nothing of other people')
+    assert.ok(visibleText(page.text).includes(phone.address), 'the other session’s IP address is shown')
+    assert.ok(!visibleText(page.text).includes(otherUser.address), 'other accounts’ sessions are not shown')
     for (const [password, key] of [
       ['', 'field.required'],
       ['not the password', 'field.passwordWrong']
     ] as const) {
       const rejected = await client.post('/conta/sessoes', { password })
       assert.equal(rejected.status, 400)
-      assert.ok(visibleText(rejected.text).includes(getTranslatorForLanguage('pt')(key)), 'it is said at the field')
-      assert.ok(await phone.isSignedIn(), 'who does not know the password ends nothing')
+      assert.ok(visibleText(rejected.text).includes(getTranslatorForLanguage('pt')(key)), 'the field shows the error')
+      assert.ok(await phone.isSignedIn(), 'a wrong password ends no session')
       await client.get('/conta')
     }
     const response = await client.post('/conta/sessoes', { password: client.account.password })
     assert.equal(response.status, 303)
     assert.ok(await client.isSignedIn())
     assert.equal(await phone.isSignedIn(), false)
-    assert.ok(await otherUser.isSignedIn(), 'other people stay signed in')
+    assert.ok(await otherUser.isSignedIn(), 'other accounts stay signed in')
   })
 
   test('a session ends when its time is over', async t => {
@@ -165,7 +165,7 @@ forEachEngine(
         assert.ok(await client.isSignedIn(), `use ${use}`)
         await eventually(async () => {
           const after = await getExpiry()
-          assert.ok(after >= before + 8 * 60_000, `use ${use}: it ends at ${after}, before that at ${before}`)
+          assert.ok(after >= before + 8 * 60_000, `use ${use}: expires at ${after}, previously at ${before}`)
         })
       }
       await simulateIdle(11)
@@ -184,10 +184,10 @@ forEachEngine(
       const finalServer = await startServer(t, { ...database.env, SESSION_SECRET: newSecret })
       const newSecretClient = await signedIn(t, rotatedServer)
       newSecretClient.moveTo(finalServer)
-      assert.ok(await newSecretClient.isSignedIn(), 'new sessions are signed with the first')
+      assert.ok(await newSecretClient.isSignedIn(), 'new sessions are signed with the first secret')
       const oldSecretClient = await signedIn(t, oldServer)
       oldSecretClient.moveTo(finalServer)
-      assert.equal(await oldSecretClient.isSignedIn(), false, 'a secret that was dropped is worth nothing')
+      assert.equal(await oldSecretClient.isSignedIn(), false, 'a removed secret is no longer accepted')
     })
 
     test('ends at its greatest age, used or not', needsOwnProcess, async t => {
@@ -204,7 +204,7 @@ forEachEngine(
       assert.ok(await client.isSignedIn())
       await eventually(async () => {
         const [row] = await database.query('select expires_at, last_seen_at from sessions')
-        assert.ok(Number(row?.last_seen_at) >= createdAt, `used last: ${row?.last_seen_at}, made: ${createdAt}`)
+        assert.ok(Number(row?.last_seen_at) >= createdAt, `last used: ${row?.last_seen_at}, created: ${createdAt}`)
         assert.equal(Number(row?.expires_at), createdAt + 60_000)
       })
       await database.query(`update sessions set expires_at = ${Date.now() - 1}`)

@@ -31,7 +31,7 @@ forEachEngine('links to a list', engine => {
     ]
     const guestLink = await createShareLink(ana, list, {}, 'guest-links')
     parseVersionResponse(await postRole(ana, list, rui, 'owner'))
-    assert.equal((await ana.client.get(`/p/${guestLink}`)).status, 200, 'a hand-over cancels nothing')
+    assert.equal((await ana.client.get(`/p/${guestLink}`)).status, 200, 'an ownership transfer revokes no link')
     parseVersionResponse(await rui.apiClient.delete(`/lists/${list}/members/${ana.id}`))
     for (const token of invitations) {
       for (const { apiClient } of [ana, alias]) {

@@ -35,7 +35,7 @@ forEachEngine('a shared list', engine => {
     assert.deepEqual(await getNamesOrStatus(rui, base), ['Maçãs'])
     assert.equal((await add(rui, base, 'pão')).status, 303)
     assert.deepEqual((await ana.items()).map(({ tipo }) => tipo).sort(), ['Maçãs', 'pão'])
-    assert.deepEqual(await getNamesOrStatus(rui, '/carrinho'), [], 'his own first list is another one')
+    assert.deepEqual(await getNamesOrStatus(rui, '/carrinho'), [], 'the member’s own first list is separate')
   })
 
   test('can only be seen by a reader, who is told whom to ask', async t => {
@@ -75,7 +75,7 @@ forEachEngine('a shared list', engine => {
     const [, from = ''] = /name="from" value="(\d+)"/.exec(bea.page) ?? []
     const to = base.replace('/listas/', '')
     const filled = await bea.post('/listas/encher', { from, to, operation: bea.hidden('operation') ?? '' })
-    assert.equal(filled.headers.location, `${base}/`, 'a writer may fill another’s list')
+    assert.equal(filled.headers.location, `${base}/`, 'an editor can fill another account’s list')
   })
 
   test('is not there for a stranger, nor for who was taken off it or left', async t => {
@@ -97,7 +97,11 @@ forEachEngine('a shared list', engine => {
     assert.equal((await acceptInvitation(bea, reusableLink)).status, 303)
     await ana.get('/carrinho/partilhar')
     await ana.post('/carrinho/partilhar/papel', { id: await getAccountId(bea), role: 'none', operation: 'tirar-a-bea' })
-    assert.equal((await acceptInvitation(bea, reusableLink)).status, 409, 'a link for several brings nobody back')
+    assert.equal(
+      (await acceptInvitation(bea, reusableLink)).status,
+      409,
+      'a reusable link does not readmit a removed member'
+    )
     assert.equal(await joinList(ana, bea), base)
     await bea.get(`${base}/partilhar`)
     assert.equal((await bea.post(`${base}/partilhar/sair`, {})).headers.location, '/listas/')
@@ -184,7 +188,7 @@ forEachEngine('a shared list', engine => {
     const { changes } = history.json() as { changes: { text: string; who: string }[] }
     assert.ok(
       changes.some(({ text }) => /Maçãs/.test(text)),
-      'what she did is still told'
+      'the history still has the former owner’s changes'
     )
     await rui.get(`${base}/partilhar`)
     assert.match(visibleText(rui.page), /dono da lista · é você/)
@@ -201,7 +205,7 @@ forEachEngine('a shared list', engine => {
     assert.equal(transferred.headers.location, `${base}/partilhar`)
     assert.deepEqual(await getNamesOrStatus(ana, base), ['Maçãs'])
     assert.equal((await add(ana, base, 'pão')).status, 303)
-    assert.deepEqual(await getNamesOrStatus(ana, '/carrinho'), [], 'another first list begins')
+    assert.deepEqual(await getNamesOrStatus(ana, '/carrinho'), [], 'the former owner gets a new first list')
     assert.equal((await add(ana, '/carrinho', 'sal')).status, 303)
     await ana.get(`${base}/`)
     assert.equal((await ana.post(`${base}/apagar-lista`, {})).status, 403)

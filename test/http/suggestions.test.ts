@@ -76,11 +76,7 @@ forEachEngine('suggestions', engine => {
     assert.match(text, /&lt;b&gt;reineta/)
     assert.ok(visibleText(text).includes('Mercado do Bolhão'))
     assert.equal((await client.get(`${page}?q=nada`)).status, 200)
-    assert.equal(
-      (await client.get('/sugestoes?q=maca')).headers.location,
-      `${page}?q=maca`,
-      'the address of earlier releases'
-    )
+    assert.equal((await client.get('/sugestoes?q=maca')).headers.location, `${page}?q=maca`, 'the legacy URL redirects')
   })
 
   test('all that is marked is put on the list one came from by one button, once however often it is sent, and taken back at once', async t => {
@@ -108,7 +104,7 @@ forEachEngine('suggestions', engine => {
     const getPartyItems = async () => ((await client.getJson(`${party}/`)).json() as { items: object[] }).items
     assert.equal((await getPartyItems()).length, 3)
     const { version } = (await client.getJson(`${party}/historico`)).json() as { version: number }
-    assert.equal(version, 2, 'the list was made, and one change')
+    assert.equal(version, 2, 'the list’s creation, and one change')
     await client.get(`${party}/`)
     await client.post(`${party}/anular`, { version: '2', operation: 'back' })
     assert.deepEqual(await getPartyItems(), [])
@@ -130,7 +126,7 @@ forEachEngine('suggestions', engine => {
     assert.deepEqual(
       parseCheckboxes(text).map(([, entry]) => entry.split(' ')[0]),
       ['Arroz'],
-      'it is in the basket'
+      'only the ticked item is offered'
     )
     assert.ok(visibleText(text).includes(`Manteiga ${getTranslatorForLanguage('pt')('usual.there')}`))
 

@@ -57,11 +57,11 @@ forEachEngine('tokens on the account page', engine => {
     assert.ok(!JSON.stringify(row).includes(token))
     const later = await client.get(TOKENS_PATH)
     assert.match(visibleText(later.text), /Telefone/)
-    assert.equal(findToken(later.text), undefined, 'never again')
+    assert.equal(findToken(later.text), undefined, 'the token is not shown again')
     const accountPage = visibleText((await client.get('/conta')).text)
     assert.ok(
       accountPage.includes(getTranslatorForLanguage('pt')('account.tokens', { count: 1 })),
-      'the account says how many there are'
+      'the account page shows the token count'
     )
     assert.deepEqual(
       site.server.logs.filter(line => line.includes(token)),
@@ -81,7 +81,7 @@ forEachEngine('tokens on the account page', engine => {
     await site.database.query(`update tokens set last_used_at = 1 where token_hash = '${computeDigest(second)}'`)
     const used = await client.post(TOKENS_PATH, submitted)
     assert.equal(used.status, 409)
-    assert.equal((await getTokenRows(second)).length, 1, 'one in use stays')
+    assert.equal((await getTokenRows(second)).length, 1, 'a token in use is kept')
     assert.notEqual(client.hidden('operation'), submitted.operation)
     const withNewKey = await client.post(TOKENS_PATH, { ...submitted, operation: randomUUID() })
     assert.equal(withNewKey.status, 200)

@@ -34,13 +34,13 @@ test('changes 1 to the version that lead to the items are as they should be', ()
 })
 
 for (const [defect, overrides] of [
-  ['a gap', { version: 4, last: 4 }],
-  ['a number that two changes have', { changes: 4 }],
-  ['a version that no change has', { version: 4 }],
-  ['a change above the version', { version: 2 }],
-  ['a list that begins later', { version: 4, first: 2, last: 4 }],
-  ['an item that no change brought', { items: 2 }],
-  ['an item that went without a change', { items: 0 }],
+  ['a gap in the versions', { version: 4, last: 4 }],
+  ['a duplicate version', { changes: 4 }],
+  ['a list version above the last change', { version: 4 }],
+  ['a change above the list version', { version: 2 }],
+  ['a first version other than 1', { version: 4, first: 2, last: 4 }],
+  ['an item that no change added', { items: 2 }],
+  ['an item that disappeared without a change', { items: 0 }],
   ['a version without changes', { changes: 0, numbers: 0, first: 0, last: 0, came: 0, went: 0, items: 0 }]
 ] as const) {
   test(`${defect} is wrong`, () => assert.equal(findProblems(overrides).length > 0, true))

@@ -123,14 +123,22 @@ test('a request may fail where its trial allows it, and only as it allows it', (
   assert.equal(
     areFailuresAllowed('in flight', failures(21), [failures(21), []], 20),
     false,
-    'each repetition by itself'
+    'the limit applies per round'
   )
   const areAllowed = (...failed: ReturnType<typeof failure>[]) =>
     areFailuresAllowed('a page that retries', failed, [failed], 20)
   assert.equal(areAllowed(failure(0, 8_010)), true)
-  assert.equal(areAllowed(failure(0, 1_000)), false, 'it could have waited')
-  assert.equal(areAllowed(failure(0, 8_010), failure(8_500, 1_000)), true, 'the database was known to be away by then')
-  assert.equal(areAllowed(failure(0, 8_010), failure(8_500, 1_000, 503, 'web02')), false, 'the other server had one')
+  assert.equal(areAllowed(failure(0, 1_000)), false, 'failed before its deadline')
+  assert.equal(
+    areAllowed(failure(0, 8_010), failure(8_500, 1_000)),
+    true,
+    'the database was known to be unavailable by then'
+  )
+  assert.equal(
+    areAllowed(failure(0, 8_010), failure(8_500, 1_000, 503, 'web02')),
+    false,
+    'the other server still had a database'
+  )
   assert.equal(areAllowed(failure(0, 8_010), failure(60_000, 1_000)), false)
   assert.equal(areAllowed(failure(0, 8_010, 500)), false)
 })
@@ -208,7 +216,7 @@ test('what is noticed while nothing is broken is told apart from the faults', ()
   assert.equal(findGapsOutsideFaults(probes, [workloadSpan], []).longestGapMs, 230)
   assert.equal(findGapsOutsideFaults(probes, [workloadSpan], [{ fromMs: 100, toMs: 120 }]).longestGapMs, 180)
   const steadyState = findGapsOutsideFaults(probes, [workloadSpan], [{ fromMs: 100, toMs: 120 }, fault])
-  assert.equal(steadyState.longestGapMs, 90, 'a gap that touches a fault is the fault’s')
+  assert.equal(steadyState.longestGapMs, 90, 'a gap that overlaps a fault belongs to the fault')
   assert.equal(steadyState.atMs, 515)
   assert.equal(findGapsOutsideFaults([probe(0), probe(20)], [workloadSpan], []).longestDatabaseGapMs, null)
 })

@@ -56,7 +56,7 @@ async function runSurvivalChecks(
   const consoleLog = mock.method(console, 'log', () => undefined)
   try {
     checkFaultSurvived(context, fault, criteria)
-    assert.equal(context.claims.length, 0, 'nothing is said while requests may be under way')
+    assert.equal(context.claims.length, 0, 'checks are deferred while requests may be in flight')
     await context.stopWorkload()
   } finally {
     consoleLog.mock.restore()

@@ -9,16 +9,16 @@ test('a fault is asked for by its name and its hosts', () => {
 })
 
 test('what is wrong with the asking is said', () => {
-  assert.throws(() => parseFault('explode', ['web01']), /no fault "explode"; there are .*kill.*power-cut/)
-  assert.throws(() => parseFault('constructor', ['web01']), /no fault/)
+  assert.throws(() => parseFault('explode', ['web01']), /unknown fault "explode"; expected one of .*kill.*power-cut/)
+  assert.throws(() => parseFault('constructor', ['web01']), /unknown fault/)
   assert.throws(() => parseFault('kill', []), /kill takes one or more hosts/)
   assert.throws(() => parseFault('kill', ['web01', 'web09']), /kill takes one or more hosts/)
   assert.throws(() => parseFault('power-cut', ['web01']), /power-cut takes no host/)
   assert.throws(() => parseFault('stop-keepalived', ['haproxy01', 'haproxy02']), /takes one host/)
-  assert.throws(() => parseFault('slow-database', ['pgpool01']), /slow-database is not for pgpool01/)
-  assert.throws(() => parseFault('lose-database', ['haproxy01']), /lose-database is not for haproxy01/)
-  assert.throws(() => parseFault('switch-release', ['gluster01']), /switch-release is not for gluster01/)
-  assert.throws(() => parseFault('stop-haproxy', ['web01']), /stop-haproxy is not for web01/)
+  assert.throws(() => parseFault('slow-database', ['pgpool01']), /slow-database does not apply to pgpool01/)
+  assert.throws(() => parseFault('lose-database', ['haproxy01']), /lose-database does not apply to haproxy01/)
+  assert.throws(() => parseFault('switch-release', ['gluster01']), /switch-release does not apply to gluster01/)
+  assert.throws(() => parseFault('stop-haproxy', ['web01']), /stop-haproxy does not apply to web01/)
 })
 
 test('there is a fault for each way of dying that the lab promises', () => {

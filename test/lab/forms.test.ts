@@ -54,9 +54,9 @@ test('the list’s page shows its items, and what can be done with them', () => 
     ]
   )
   const [open] = list.rows as [(typeof list.rows)[0]]
-  assert.equal(list.adjust(open, 1_000), undefined, 'without scripts that is on the page of the item')
+  assert.equal(list.adjust(open, 1_000), undefined, 'without scripts, steps are on the item page')
   assert.notEqual(new ListPage(page, true).adjust(open, 1_000), undefined)
-  assert.equal(list.undo(4), undefined, 'no message offers it')
+  assert.equal(list.undo(4), undefined, 'no flash message offers an undo')
   assert.notEqual(new ListPage(page, true).undo(4), undefined)
 })
 

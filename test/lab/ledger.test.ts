@@ -211,16 +211,16 @@ test('what was ticked, counted and typed last is what an item ends as', () => {
 })
 
 test('a tick that was lost is found', () => {
-  assertAltered([addTwo('a'), tick('a', true), finalState({ a: [2] })], /^ticked, yet to buy again: a$/)
+  assertAltered([addTwo('a'), tick('a', true), finalState({ a: [2] })], /^unticked but should be ticked: a$/)
 })
 
 test('a tick that came back after it was taken off is found', () => {
   assertAltered(
     [addTwo('a'), tick('a', true), tick('a', false), finalState({ a: [2, true] })],
-    /^unticked, yet ticked: a$/
+    /^ticked but should be unticked: a$/
   )
   const [a, ticked] = [addTwo('a'), tick('a', true)]
-  assertAltered([a, ticked, undo(ticked), finalState({ a: [2, true] })], /^unticked, yet ticked: a$/)
+  assertAltered([a, ticked, undo(ticked), finalState({ a: [2, true] })], /^ticked but should be unticked: a$/)
 })
 
 test('a step that was counted twice, or not at all, is found', () => {
@@ -267,7 +267,7 @@ test('a removal that is undone brings the item back as it was, with its tick', (
   }
   assertGood([...history(), finalState({ a: [2, true], b: [2] })])
   assert.deepEqual(summarise([...history(), finalState({ b: [2] })]).evidence, 'lost: a')
-  assertAltered([...history(), finalState({ a: [2], b: [2] })], /^ticked, yet to buy again: a$/)
+  assertAltered([...history(), finalState({ a: [2], b: [2] })], /^unticked but should be ticked: a$/)
   assert.equal(
     summarise([...history(), finalState({ a: [2, true], b: [2] }), finalState({ a: [2, true], b: [2] })]).verdict,
     'good'

@@ -12,6 +12,6 @@ test('a change is heard of when somebody else is told of it, or of a later one',
   const history = [write(0, 'c01', 1), write(100, 'c01/2', 2), write(200, 'c01', 3), write(300, 'c01', 3)]
   const updates = [update(5, 'c01/2', 1), update(900, 'c01', 3), update(950, 'c01/2', 2), update(10, 'c02', 9)]
   const { ms } = measureLiveUpdateDelays(history, updates, 1_000, () => true)
-  assert.deepEqual(ms, [0, 790, Number.POSITIVE_INFINITY], 'its own page is nobody else’s, and a repetition no change')
+  assert.deepEqual(ms, [0, 790, Number.POSITIVE_INFINITY], "the author's own updates and retries are not counted")
   assert.equal(measureLiveUpdateDelays(history, updates, 1_000, ({ fromMs }) => fromMs < 150).checked, 2)
 })

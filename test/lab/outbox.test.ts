@@ -69,7 +69,7 @@ test('what was done without a signal is sent in its order, again under its key w
   t.after(() => session.browser.close())
   const outbox = new SimulatedOutbox(page())
   const keys = enqueueWrites(outbox).map(({ request }) => request.key.split(' /')[0])
-  assert.equal(new Set(keys).size, 4, 'each has its own')
+  assert.equal(new Set(keys).size, 4, 'each write has its own key')
   const send = ({ what, request }: PendingWrite) =>
     session.sendWithRetry(what, { operation: request.key }, () => request.send(session.browser))
   await outbox.flush(send)
@@ -103,7 +103,7 @@ test('the ledger demands what was noted on a phone, though no server ever heard 
   )
   const ticked = record('tick', { item: 'leite', done: true, noted: true })
   const read = (done: string[]) => record('final', { items: ['leite'], ticked: done })
-  assert.match(getVerdict(milk, ticked, read([])), /^bad: ticked, yet to buy again: leite$/)
+  assert.match(getVerdict(milk, ticked, read([])), /^bad: unticked but should be ticked: leite$/)
   assert.match(getVerdict(milk, ticked, read(['leite'])), /^good/)
 })
 
@@ -122,5 +122,5 @@ test('a refusal is no loss where somebody else had taken the item away, and a lo
   const rejected = record('tick', { item: 'leite', done: true, refused: '404' })
   assert.match(getVerdict(milk, tea, ticked, removed, rejected, final('chá')), /^good/)
   const read = record('final', { items: ['leite', 'chá'], ticked: [] })
-  assert.match(getVerdict(milk, tea, ticked, rejected, read), /^bad: ticked, yet to buy again: leite$/)
+  assert.match(getVerdict(milk, tea, ticked, rejected, read), /^bad: unticked but should be ticked: leite$/)
 })

@@ -103,7 +103,7 @@ async function runRestoreQuorum({ local, other, arbitrator }: ClusterState): Pro
     await ended
     return 'lobby'
   }
-  assert.equal(server.signalCode, null, 'the server was ended, and nobody was told')
+  assert.equal(server.signalCode, null, 'the server was killed without announcing phase=leaving')
   return read('statements').includes('wsrep_provider_pc_bootstrap = on') ? 'forms' : 'nothing'
 }
 
@@ -142,23 +142,23 @@ test('thrown out of the group: goes back, whatever the others do', async () => {
 })
 
 const noActionCases: Record<string, ClusterState> = {
-  'it serves': { local: serving(20), other: lobby(25), arbitrator: waiting },
-  'it gives a copy to another': { local: running('Primary', 2, 20), other: joining(-1), arbitrator: waiting },
-  'the other does not answer': { local: outOfQuorum(20), arbitrator: waiting },
-  'the other serves': { local: outOfQuorum(20), other: serving(30), arbitrator: waiting },
-  'the other hangs': { local: outOfQuorum(20), other: { phase: 'silent' }, arbitrator: waiting },
-  'the other starts': { local: outOfQuorum(20), other: { phase: 'starting' }, arbitrator: waiting },
-  'the other forms the cluster': { local: outOfQuorum(20), other: joining(20, { forms: 'yes' }), arbitrator: waiting },
-  'it forms the cluster itself': { local: joining(20, { forms: 'yes' }), other: lobby(20), arbitrator: waiting },
+  'the node is serving': { local: serving(20), other: lobby(25), arbitrator: waiting },
+  'the node is a donor': { local: running('Primary', 2, 20), other: joining(-1), arbitrator: waiting },
+  'the peer does not respond': { local: outOfQuorum(20), arbitrator: waiting },
+  'the peer is serving': { local: outOfQuorum(20), other: serving(30), arbitrator: waiting },
+  'the peer hangs': { local: outOfQuorum(20), other: { phase: 'silent' }, arbitrator: waiting },
+  'the peer is starting': { local: outOfQuorum(20), other: { phase: 'starting' }, arbitrator: waiting },
+  'the peer is bootstrapping': { local: outOfQuorum(20), other: joining(20, { forms: 'yes' }), arbitrator: waiting },
+  'the node is bootstrapping': { local: joining(20, { forms: 'yes' }), other: lobby(20), arbitrator: waiting },
   'the arbitrator still votes': { local: outOfQuorum(20), other: lobby(20), arbitrator: { phase: 'running' } },
-  'the other has another history': {
+  'the peer has a different cluster UUID': {
     local: outOfQuorum(20),
     other: lobby(30, { uuid: '22222222-2222-2222-2222-222222222222' }),
     arbitrator: waiting
   },
-  'the other runs and has more': { local: outOfQuorum(20), other: outOfQuorum(21), arbitrator: waiting },
-  'it joins one that serves': { local: joining(20), other: serving(30), arbitrator: { phase: 'running' } },
-  'it is being stopped': { local: outOfQuorum(20, { phase: 'leaving' }), other: lobby(20), arbitrator: waiting }
+  'the peer is running and has newer data': { local: outOfQuorum(20), other: outOfQuorum(21), arbitrator: waiting },
+  'the node is joining a serving peer': { local: joining(20), other: serving(30), arbitrator: { phase: 'running' } },
+  'the node is stopping': { local: outOfQuorum(20, { phase: 'leaving' }), other: lobby(20), arbitrator: waiting }
 }
 
 for (const [condition, state] of Object.entries(noActionCases))
@@ -187,7 +187,7 @@ test('in the lobby: who serves, or forms the cluster, is joined', async () => {
   assert.equal(await runDecide({ seqno: 20 }, serving(30)), 'join')
   assert.equal(await runDecide({ seqno: 20 }, running('Primary', 2, 30)), 'join')
   assert.equal(await runDecide({ seqno: 20 }, joining(30, { forms: 'yes' })), 'join')
-  assert.equal(await runDecide({ seqno: 20 }, outOfQuorum(20)), 'join', 'Galera may form anew with us')
+  assert.equal(await runDecide({ seqno: 20 }, outOfQuorum(20)), 'join', 'Galera may regain quorum with this node')
 })
 
 test('in the lobby: the one with most forms the cluster, of equals the first', async () => {
@@ -197,9 +197,9 @@ test('in the lobby: the one with most forms the cluster, of equals the first', a
 })
 
 test('in the lobby: waits while it cannot be known who has most', async () => {
-  assert.equal(await runDecide({ seqno: 20 }), 'wait', 'no answer')
+  assert.equal(await runDecide({ seqno: 20 }), 'wait', 'the peer does not respond')
   rmSync(join(dir, `answer-${OTHER}`), { force: true })
-  assert.equal(await runDecide({ seqno: 20, safe: 1 }), 'bootstrap', 'it left last')
+  assert.equal(await runDecide({ seqno: 20, safe: 1 }), 'bootstrap', 'the node was the last to stop')
   for (const other of [
     outOfQuorum(19),
     joining(30),
@@ -210,5 +210,5 @@ test('in the lobby: waits while it cannot be known who has most', async () => {
     for (const safe of [0, 1] as const)
       assert.equal(await runDecide({ seqno: 20, safe }, other), 'wait', JSON.stringify(other))
   assert.equal(await runDecide({ seqno: 20 }, lobby(20), { phase: 'running' }), 'wait', 'the arbitrator still votes')
-  assert.equal(await runDecide({ seqno: 20 }, lobby(30, { uuid: '2-2' }), waiting), 'wait', 'another history')
+  assert.equal(await runDecide({ seqno: 20 }, lobby(30, { uuid: '2-2' }), waiting), 'wait', 'a different cluster UUID')
 })

@@ -39,7 +39,7 @@ test('2 that became 4 for a while, and were 2 at the end, are found', () => {
     { ...read(50, { a: [2], b: [1] }), what: 'final' as const }
   ]
   assertAnomaly('altered', /^c01 through web02 and mariadb02: 4 instead of 2, as if 2 was added twice: a$/, ...history)
-  assert.equal(checkLedger(history).verdict, 'good', 'the end alone does not tell')
+  assert.equal(checkLedger(history).verdict, 'good', 'the final list alone does not reveal it')
 })
 
 test('a read that misses what was acknowledged is wrong: stale where the whole list was so before, else lost', () => {
@@ -51,9 +51,9 @@ test('a read that misses what was acknowledged is wrong: stale where the whole l
 
 test('a read that shows what was taken away is stale, or it came back', () => {
   const history = [add(0, 'a'), record(10, 'remove', { item: 'a' })]
-  assertAnomaly('stale', /removed, yet there: a/, ...history, read(20, { a: [2] }))
-  assertAnomaly('back', /removed, yet there: a/, ...history, add(20, 'b'), read(30, { a: [2], b: [2] }))
-  assertAnomaly('back', /never written, yet there: c/, ...history, read(20, { c: [1] }))
+  assertAnomaly('stale', /removed but still present: a/, ...history, read(20, { a: [2] }))
+  assertAnomaly('back', /removed but still present: a/, ...history, add(20, 'b'), read(30, { a: [2], b: [2] }))
+  assertAnomaly('back', /present but never written: c/, ...history, read(20, { c: [1] }))
 })
 
 test('an item that is there twice is wrong, though each is as it should be', () => {
@@ -63,13 +63,13 @@ test('an item that is there twice is wrong, though each is as it should be', () 
 
 test('a read that shows an older tick or quantity is stale', () => {
   const ticked = [add(0, 'a'), record(10, 'tick', { item: 'a', done: true })]
-  assertAnomaly('stale', /ticked, yet to buy again: a/, ...ticked, read(20, { a: [2] }))
+  assertAnomaly('stale', /unticked but should be ticked: a/, ...ticked, read(20, { a: [2] }))
   const undone = [...ticked, record(20, 'undo', { undoes: 'tick 10' })]
-  assertAnomaly('stale', /unticked, yet ticked: a/, ...undone, read(30, { a: [2, true] }))
+  assertAnomaly('stale', /ticked but should be unticked: a/, ...undone, read(30, { a: [2, true] }))
   const incremented = [add(0, 'a'), record(10, 'adjust', { item: 'a', delta: 1_000 })]
   assertAnomaly('stale', /2 instead of 3/, ...incremented, read(20, { a: [2] }))
   const cleared = [...ticked, record(20, 'clear', { asked: ['a'], cleared: ['a'] })]
-  assertAnomaly('stale', /yet there: a/, ...cleared, read(30, { a: [2, true] }))
+  assertAnomaly('stale', /still present: a/, ...cleared, read(30, { a: [2, true] }))
 })
 
 test('what is under way while a list is read may be in it or not', () => {
@@ -80,7 +80,7 @@ test('what is under way while a list is read may be in it or not', () => {
   for (const quantity of [2, 3]) {
     assertNoAnomaly(add(0, 'a'), concurrent('adjust', { item: 'a', delta: 1_000 }), read(110, { a: [quantity] }))
   }
-  assertAnomaly('back', /yet there: a/, read(100, { a: [2] }), add(106, 'a'))
+  assertAnomaly('back', /still present: a/, read(100, { a: [2] }), add(106, 'a'))
 })
 
 test('who sees a later write sees the earlier one, too', () => {
@@ -123,7 +123,7 @@ test('a page does not show how much there is of what is ticked', () => {
   assertNoAnomaly(...ticked, record(20, 'page', { items: ['a'], ticked: ['a'], quantities: [null] }))
   assertAnomaly(
     'stale',
-    /yet to buy again/,
+    /should be ticked/,
     ...ticked,
     record(20, 'page', { items: ['a'], ticked: [], quantities: [2_000] })
   )

@@ -76,7 +76,7 @@ test('hosts of one kind have one image, and one of them, there wherever the othe
     if (/^ {4}build:/m.test(block)) builders.set(image, [...(builders.get(image) ?? []), host as string])
   }
   assert.ok(Object.keys(HOST_OCTETS).every(host => imageByHost.has(host)))
-  assert.ok(!/^ {2}build:/m.test(kinds), 'no kind builds for each of its hosts')
+  assert.ok(!/^ {2}build:/m.test(kinds), 'shared service templates have no build section')
   for (const [image, hosts] of builders) assert.equal(hosts.length, 1, image)
   for (const { number } of scenarios) {
     const variables = readEnvFile(resolvePath(`lab/scenarios/${number}.env`))

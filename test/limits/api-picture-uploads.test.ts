@@ -56,12 +56,12 @@ forEachEngine(
     const hugeImage = () => sharp({ create: { width: 9000, height: 6000, channels: 3, background: '#888' } })
     const oversized = async () => Buffer.concat([await createPhoto(PHONE_PHOTO_SIZE), Buffer.alloc(32 << 20)])
     const cases: [string, () => Promise<Buffer | undefined>, number, string, RegExp][] = [
-      ['nothing', async () => undefined, 400, 'invalid', /./],
+      ['no body', async () => undefined, 400, 'invalid', /./],
       ['an empty body', async () => Buffer.alloc(0), 400, 'invalid', /./],
       ['SVG', latin1Body('<svg xmlns="http://www.w3.org/2000/svg"/>'), 415, 'not_a_picture', /JPEG, PNG or WebP/],
       ['HEIC', latin1Body('\0\0\0\x18ftypheic\0\0\0\0mif1heic'), 415, 'not_a_picture', /HEIC/],
       [
-        'half a picture',
+        'a truncated picture',
         async () => (await createPhoto(PHONE_PHOTO_SIZE)).subarray(0, 9000),
         400,
         'invalid',

@@ -226,7 +226,7 @@ forEachEngine('what a form’s fields say of their limits', engine => {
           ({ id }) => id === input.id
         )
         assert.equal(renderedInput?.['aria-invalid'], 'true', label)
-        assert.ok(text.includes(longer), `${label}: what was typed is gone`)
+        assert.ok(text.includes(longer), `${label}: the input was lost`)
       }
     })
     for (const expected of ['product_type 140', 'unit 12', 'local 140', 'note 500', 'name 80', 'name 140', 'email 255'])

@@ -42,7 +42,7 @@ forEachEngine('a full list', engine => {
     const merged = await deviceA.itemService.addItems(deviceA.db, where, [buildItem('X', { shop: '' })], {
       merge: true
     })
-    assert.equal(merged.status, 'done', 'more of the same fits')
+    assert.equal(merged.status, 'done', 'merging needs no new row')
     assert.equal(await countItems(where), MAX_ITEMS)
   })
 

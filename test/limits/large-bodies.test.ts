@@ -44,7 +44,7 @@ async function postRaw(t: Scope, port: number, { path, headers, parts = [] }: Ra
       isComplete = length === undefined ? body.endsWith('0\r\n\r\n') : Buffer.byteLength(body) >= Number(length)
       if (isComplete) resolve(text)
     })
-    socket.once('end', () => reject(new Error(`only heard: ${Buffer.concat(received)}`)))
+    socket.once('end', () => reject(new Error(`incomplete response: ${Buffer.concat(received)}`)))
   })
   completeResponse.catch(() => {})
   socket.write(`POST ${path} HTTP/1.1\r\n${lines.join('')}\r\n`)

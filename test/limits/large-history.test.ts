@@ -87,7 +87,7 @@ forEachEngine('a server with a heap of 256 MB', engine => {
     await eventually(async () => assert.equal(await countRows(`clientes where id_cliente = ${ana.id}`), 0), {
       timeoutMs
     })
-    assert.equal(await countRows(`changes where list_id = ${list}`), latest + 2, 'the heir has all of the history')
+    assert.equal(await countRows(`changes where list_id = ${list}`), latest + 2, 'the new owner has the whole history')
     await deleteAccount(rui)
     await eventually(async () => assert.equal(await countRows(`clientes where id_cliente = ${rui.id}`), 0), {
       timeoutMs

@@ -37,7 +37,7 @@ const badRequests: Record<string, (server: TestServer) => Promise<number | strin
     (await request(`${url}/login`, { method: 'POST', headers: FORM_HEADERS, body: 'x'.repeat(70_000) })).status,
   'a form without a token': async ({ url }) =>
     (await request(`${url}/login`, { method: 'POST', headers: FORM_HEADERS, body: 'email=a' })).status,
-  "another site's form": async ({ url }) =>
+  'a cross-site form': async ({ url }) =>
     (
       await request(`${url}/login`, {
         method: 'POST',
@@ -45,18 +45,18 @@ const badRequests: Record<string, (server: TestServer) => Promise<number | strin
         body: 'a=b'
       })
     ).status,
-  'JSON that is none': async ({ url }) =>
+  'malformed JSON': async ({ url }) =>
     (await request(`${url}/login`, { method: 'POST', headers: { 'content-type': 'application/json' }, body: '{' }))
       .status,
-  'a type that is not known': async ({ url }) =>
+  'an unsupported content type': async ({ url }) =>
     (await request(`${url}/login`, { method: 'POST', headers: { 'content-type': 'text/xml' }, body: '<a/>' })).status,
-  'a page that is not there': async ({ url }) => (await request(`${url}/wp-login.php`)).status,
-  'an asset that is not there': async ({ url }) => (await request(`${url}/static/x.js`)).status,
-  'a method that is not': async ({ url }) => (await request(`${url}/login`, { method: 'DELETE' })).status,
+  'an unknown page': async ({ url }) => (await request(`${url}/wp-login.php`)).status,
+  'an unknown asset': async ({ url }) => (await request(`${url}/static/x.js`)).status,
+  'an unsupported method': async ({ url }) => (await request(`${url}/login`, { method: 'DELETE' })).status,
   'a path that cannot be decoded': async ({ url }) => (await request(`${url}/%ff`)).status,
   'headers that are too large': ({ port }) =>
     sendRaw(port, `GET / HTTP/1.1\r\nhost: x\r\na: ${'b'.repeat(40_000)}\r\n\r\n`),
-  'no HTTP': ({ port }) => sendRaw(port, 'EHLO mail.example\r\n\r\n'),
+  'non-HTTP data': ({ port }) => sendRaw(port, 'EHLO mail.example\r\n\r\n'),
   'metrics without their token': async ({ url }) => (await request(`${url}/metrics`)).status
 }
 const FORM_HEADERS = { 'content-type': 'application/x-www-form-urlencoded' }
@@ -86,17 +86,15 @@ forEachEngine(
           for (let n = 0; n < REQUEST_COUNT / 10; n++) {
             const status = await send(server)
             if (status !== '') responseCount++
-            assert.ok(!/^(2|5|HTTP\/1.1 [25])/.test(String(status)), `answered ${status}`)
+            assert.ok(!/^(2|5|HTTP\/1.1 [25])/.test(String(status)), `unexpected status ${status}`)
           }
         }
         await Promise.all(Array.from({ length: 10 }, sender))
         const lines = () => findLogLines(server, '4')
-        await eventually(() =>
-          assert.equal(countEvents(lines()), REQUEST_COUNT, 'each is in a line, or counted in one')
-        )
+        await eventually(() => assert.equal(countEvents(lines()), REQUEST_COUNT, 'every request is logged or counted'))
         const seconds = (performance.now() - startedAt) / 1000
         assert.ok(lines().length <= seconds + 2, `${lines().length} lines in ${seconds} s`)
-        assert.equal(lines()[0]?.more, undefined, 'the first is written whole')
+        assert.equal(lines()[0]?.more, undefined, 'the first is logged in full')
         assert.ok(!server.logs.join('\n').includes('    at '), 'no stack')
         assert.ok(responseCount > 0)
       })
@@ -113,7 +111,7 @@ forEachEngine(
         clients.map((client, n) => client.post('/login', { email: `guess-${n}@example.org`, password: 'not the one' }))
       )
       const busy = replies.filter(({ status }) => status === 503).length
-      assert.ok(busy > 0, 'there was not too much to do')
+      assert.ok(busy > 0, 'the server was never overloaded')
       const lines = () => findLogLines(server, '503 busy')
       await eventually(() => assert.equal(countEvents(lines()), busy))
       assert.ok(lines().length <= (performance.now() - startedAt) / 1000 + 2, JSON.stringify(lines()))

@@ -84,7 +84,7 @@ forEachEngine('guesses that come together', engine => {
       // The right one came to its turn, or was refused as all the others.
       assert.ok(
         [303, 429].includes(replies[correctIndex]?.status ?? 0),
-        `the right one got ${replies[correctIndex]?.status}`
+        `the correct password got ${replies[correctIndex]?.status}`
       )
       for (const reply of replies) {
         if (reply.status !== 429) continue
@@ -92,7 +92,7 @@ forEachEngine('guesses that come together', engine => {
         fingerprints.add(fingerprint(reply, account.email))
       }
     }
-    assert.equal(fingerprints.size, 1, 'what is throttled tells nothing of the password')
+    assert.equal(fingerprints.size, 1, 'throttled responses reveal nothing about the password')
   })
 
   test('that are all right are all let in', async scope => {
@@ -125,13 +125,13 @@ forEachEngine('guesses that come together', engine => {
       )
       // Whom the right one signed out is sent to the login, and learns nothing there.
       const wrongPasswordCount = countStatuses(replies, 400)
-      assert.ok(wrongPasswordCount <= FREE_ATTEMPTS, `${wrongPasswordCount} were told that they are wrong`)
+      assert.ok(wrongPasswordCount <= FREE_ATTEMPTS, `${wrongPasswordCount} guesses were reported as wrong`)
       for (const reply of replies.filter(({ status }) => status === 429)) {
-        assert.ok(visibleText(reply.text).includes('demasiadas tentativas falhadas'), 'why is said, in either form')
+        assert.ok(visibleText(reply.text).includes('demasiadas tentativas falhadas'), 'both forms show the reason')
       }
       assert.ok(
         [303, 429].includes(replies[correctIndex]?.status ?? 0),
-        `the right one got ${replies[correctIndex]?.status}`
+        `the correct password got ${replies[correctIndex]?.status}`
       )
     }
   })
@@ -161,7 +161,7 @@ forEachEngine('the login throttle', engine => {
     await phone.login(owner.account)
     await owner.logout()
     await lockOut(scope, owner.account.email)
-    assert.equal((await new Client(scope, server).tryLogin(owner.account)).status, 429, 'a new browser waits')
+    assert.equal((await new Client(scope, server).tryLogin(owner.account)).status, 429, 'a new browser is throttled')
     owner.moveTo(other)
     await owner.login(owner.account)
     await phone.logout()
@@ -190,7 +190,7 @@ forEachEngine('the login throttle', engine => {
     await attacker.logout()
     await lockOut(scope, owner.account.email)
     const deviceToken = attacker.cookies.get('carrinho_known') ?? ''
-    assert.ok(deviceToken.length > 40, 'who signed up is known')
+    assert.ok(deviceToken.length > 40, 'signing up sets a device token')
     const [ownerId, attackerId] = await Promise.all(
       [owner, attacker].map(async ({ account }) => {
         const [row] = await database.query(`select id_cliente from clientes where email = '${account.email}'`)
@@ -255,7 +255,7 @@ forEachEngine('the login throttle', engine => {
     assert.equal(await guess(`2001:db8:${net}:2::1`), 401)
     await fail('::ffff:203.0.113.7', LIMIT)
     assert.equal(await guess('203.0.113.7'), 429)
-    assert.equal(await guess('::ffff:203.0.113.8'), 401, 'all of IPv4 is one /64 of IPv6')
+    assert.equal(await guess('::ffff:203.0.113.8'), 401, 'mapped IPv4 addresses are not grouped by their /64')
   })
 
   test('failures that a clock wrote which was ahead make nobody wait', async scope => {
@@ -305,7 +305,7 @@ forEachEngine('signing up', engine => {
     const { account } = await signedIn(scope, servers[0])
     const address = (index: number) => `2001:db8:77:1::${index.toString(16)}`
     for (let index = 1; index <= LIMIT; index++)
-      assert.equal((await signUpFrom(scope, address(index), index)).status, 303, `the ${index}th`)
+      assert.equal((await signUpFrom(scope, address(index), index)).status, 303, `sign-up ${index}`)
     for (const index of [100, 101]) {
       const newUser = newAccount()
       const reply = await signUpFrom(scope, address(index), index, newUser)
@@ -313,14 +313,14 @@ forEachEngine('signing up', engine => {
       assert.ok(Number(reply.headers['retry-after']) > 0 && Number(reply.headers['retry-after']) <= 900)
       const message = t('signup.throttled', { wait: '' }).split('.')[0] ?? '-'
       assert.ok(visibleText(reply.text).includes(message))
-      assert.ok(reply.text.includes(newUser.email), 'what was typed is kept')
+      assert.ok(reply.text.includes(newUser.email), 'the input is kept')
       assert.ok(!reply.text.includes(newUser.password))
     }
     assert.equal((await signUpFrom(scope, '2001:db8:77:2::1', 0)).status, 303)
     const client = new Client(scope, servers[0])
     const headers = { 'x-forwarded-for': address(1) }
     await client.get('/login', headers)
-    assert.equal((await client.post('/login', { ...account }, headers)).status, 303, 'logging in is counted apart')
+    assert.equal((await client.post('/login', { ...account }, headers)).status, 303, 'logins are counted separately')
   })
 
   test('does not say without limit which e-mails have an account, and then answers alike for all', async scope => {
@@ -347,12 +347,15 @@ forEachEngine('signing up', engine => {
     // On a machine with much else to do the last ones in the queue are told that there is too much to do.
     assert.equal(countStatuses(replies, 303, 429, 503), replies.length, String(replies.map(({ status }) => status)))
     while (replies.at(-1)?.status !== 429) {
-      assert.ok(replies.length < 100, 'it was never told to wait')
+      assert.ok(replies.length < 100, 'sign-ups were never throttled')
       replies.push(await signUpFrom(scope, '198.51.100.77', replies.length))
     }
     const created = countStatuses(replies, 303)
     // Each server may be at a few at the moment when the last that is free is used.
-    assert.ok(created >= LIMIT && created <= LIMIT + 2 * (PASSWORD_HASH_CONCURRENCY + 1), `${created} were made`)
+    assert.ok(
+      created >= LIMIT && created <= LIMIT + 2 * (PASSWORD_HASH_CONCURRENCY + 1),
+      `${created} accounts were created`
+    )
   })
 })
 
@@ -397,7 +400,7 @@ describe('a crowd that signs up', () => {
       assert.fail('a login never got its turn')
     }
     try {
-      await eventually(() => assert.ok(sent >= SIGNUP_COUNT && signedUp > 0, 'the crowd is signing up'))
+      await eventually(() => assert.ok(sent >= SIGNUP_COUNT && signedUp > 0, 'the sign-ups have started'))
       for (let round = 0; round < 4; round++) {
         const overtaken = await Promise.all(clients.map(({ account }) => logIn(account)))
         scope.diagnostic(`sign-ups that finished during each login: ${overtaken}`)

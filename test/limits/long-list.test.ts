@@ -74,7 +74,7 @@ forEachEngine('a long list', engine => {
     const last = buildAddForm(client, 'the-last')
     assert.equal((await client.postRaw('/carrinho/', last, acceptJson)).status, 201)
     const replay = await client.postRaw('/carrinho/', last, acceptJson)
-    assert.equal(replay.status, 200, 'it is on the list')
+    assert.equal(replay.status, 200, 'a replay succeeds on a full list')
     assert.equal((replay.json() as { status: string }).status, 'already')
 
     const form = buildAddForm(client, 'one-too-many')
@@ -122,7 +122,7 @@ forEachEngine('a long list', engine => {
     assert.deepEqual(
       ids,
       [...new Set(ids)].sort((a, b) => b - a),
-      'each once, the newest first'
+      'no duplicates, newest first'
     )
     assertListFull(await client.postRaw('/carrinho/', buildAddForm(client, 'more'), acceptJson))
   })

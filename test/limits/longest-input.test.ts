@@ -32,6 +32,6 @@ test('the longest worst-case input causes no server error and allocates at most 
     if (mb > MAX_MB) costly.push(`${Math.round(mb)} MB for ${label}`)
     if (mb > largest.mb) largest = { mb, label }
   })
-  t.diagnostic(`${inputCount} places; the most memory: ${Math.round(largest.mb)} MB for ${largest.label}`)
+  t.diagnostic(`${inputCount} inputs; largest allocation: ${Math.round(largest.mb)} MB for ${largest.label}`)
   assert.deepEqual(costly, [])
 })

@@ -29,17 +29,17 @@ forEachEngine(
     const hugeImage = () => sharp({ create: { width: 9000, height: 6000, channels: 3, background: '#888' } })
     const cases: [string, () => Promise<Buffer>, RegExp, number?][] = [
       ['nothing', async () => Buffer.alloc(0), /Escolha uma fotografia/],
-      ['SVG under any name', async () => svg, /Use JPEG, PNG ou WebP/],
+      ['SVG named as a JPEG', async () => svg, /Use JPEG, PNG ou WebP/],
       ['AVIF', async () => Buffer.from('\0\0\0\x1cftypavif\0\0\0\0avifmif1', 'latin1'), /Use JPEG, PNG ou WebP/],
       ['HEIC', async () => Buffer.from('\0\0\0\x18ftypheic\0\0\0\0mif1heic', 'latin1'), /HEIC/],
-      ['half a picture', async () => (await createPhoto(PHONE_PHOTO_SIZE)).subarray(0, 9000), /estragada/],
+      ['a truncated picture', async () => (await createPhoto(PHONE_PHOTO_SIZE)).subarray(0, 9000), /estragada/],
       [
-        'a beginning of one, then SVG',
+        'a JPEG signature followed by SVG',
         async () => Buffer.concat([Buffer.from('\xff\xd8\xff', 'latin1'), svg]),
         /estragada/
       ],
       ['54 million pixels in 200 KB', async () => hugeImage().png().toBuffer(), /50 milhões/],
-      ['a header that promises a million by a million', buildPixelBomb, /50 milhões|estragada/],
+      ['a header that declares a million by a million pixels', buildPixelBomb, /50 milhões|estragada/],
       [
         'more than 32 MB',
         async () => Buffer.concat([await createPhoto(PHONE_PHOTO_SIZE), Buffer.alloc(32 << 20)]),

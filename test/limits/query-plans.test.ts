@@ -97,7 +97,7 @@ forEachEngine('every statement', engine => {
   })
 
   test('finds its rows by an index, however many other people there are', async () => {
-    assert.deepEqual(uncalled, [], 'each function that asks the database is tried')
+    assert.deepEqual(uncalled, [], 'every store function is called')
     const scans: string[] = []
     for (const [sql, params] of statements) {
       if (ALLOWED_SCANS.some(pattern => pattern.test(sql))) continue

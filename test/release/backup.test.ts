@@ -118,7 +118,7 @@ describe('carrinho backup', () => {
     assert.equal(backup.code, 0, backup.stderr)
     assert.match(backup.stdout, /1 account/)
     assert.equal(getMode(file), 0o600)
-    assert.deepEqual(readdirSync(folder), ['copy.db'], 'nothing else is left there')
+    assert.deepEqual(readdirSync(folder), ['copy.db'], 'no temporary file is left')
 
     const restored = await serveCopy(t, file)
     const restoredClient = new Client(t, restored)
@@ -128,7 +128,7 @@ describe('carrinho backup', () => {
     for (const name of restoredNames) assert.ok(names.has(name), name)
     assert.equal(new Set(restoredNames).size, restoredNames.length)
     assert.equal((await restoredClient.addItem({ tipo: 'after' })).status, 303)
-    assert.equal((await client.items()).length, names.size, 'the database goes on as before')
+    assert.equal((await client.items()).length, names.size, 'the original database is unaffected')
   })
 
   test('never touches what is there, and makes nothing where it cannot', async t => {
@@ -158,7 +158,7 @@ describe('carrinho backup', () => {
     assert.equal(code, 2)
     assert.match(stderr, /^DATA_DIR: there is no database/)
     assert.deepEqual(readdirSync(folder), [])
-    assert.ok((await runCli(['backup'], { DATA_DIR: folder })).code !== 0, 'it needs a file')
+    assert.ok((await runCli(['backup'], { DATA_DIR: folder })).code !== 0, 'the file argument is required')
   })
 })
 
@@ -180,7 +180,7 @@ forEachEngine(
       const restored = await backUpAndRestore(t, database)
       const migrated = await runCli(['migrate'], restored.env)
       assert.equal(migrated.code, 0, migrated.stderr)
-      assert.doesNotMatch(migrated.stdout, /applied|adopted/, 'the schema came with it')
+      assert.doesNotMatch(migrated.stdout, /applied|adopted/, 'the dump includes the schema')
 
       client.moveTo(await startServer(t, restored.env))
       assert.deepEqual(

@@ -112,7 +112,7 @@ forEachEngine('carrinho', engine => {
     for (const command of ['migrate', 'status', '--help']) {
       assert.deepEqual(await runWithBrokenStdout([command], env, 'left'), { code: 0, stderr: '' }, command)
     }
-    assert.equal((await runCli(['status'], env)).code, 0, 'all of the schema is there')
+    assert.equal((await runCli(['status'], env)).code, 0, 'the migration completed')
   })
 
   test('says in a line that its output is lost on a full disk', { skip: skipWithoutFull }, async t => {
@@ -122,7 +122,7 @@ forEachEngine('carrinho', engine => {
       assert.equal(code, 1, stderr)
       assert.match(stderr, /^standard output cannot be written: ENOSPC[^\n]*\n$/, command)
     }
-    assert.equal((await runCli(['status'], env)).code, 0, 'all of the schema is there')
+    assert.equal((await runCli(['status'], env)).code, 0, 'the migration completed')
   })
 })
 
@@ -148,7 +148,7 @@ forEachEngine(
     test('ends with 1 when the database is unusable, and says why without a secret', async t => {
       const { env } = await createTestDatabase(t, engine, { migrate: false })
       const unmigrated = await runCli(['status'], env)
-      assert.equal(unmigrated.code, 1, 'a schema that is not there')
+      assert.equal(unmigrated.code, 1, 'the schema is missing')
       assert.match(`${unmigrated.stdout}${unmigrated.stderr}`, /migrate/)
       const url = new URL(String(env.DB_HOST))
       url.port = String(await freePort())
@@ -170,11 +170,11 @@ forEachEngine(
       const local = { PORT: String(server.port), HOST: '127.0.0.1' }
       assert.equal((await runCli(['healthcheck'], local)).code, 0)
       assert.equal((await runCli(['healthcheck', '--ready'], local)).code, 0)
-      assert.equal((await runCli(['healthcheck'], { PORT: local.PORT })).code, 0, 'also where HOST is every address')
+      assert.equal((await runCli(['healthcheck'], { PORT: local.PORT })).code, 0, 'also with the wildcard HOST')
       server.process.kill('SIGTERM')
       await request(`${server.url}/health/live`)
-      assert.equal((await runCli(['healthcheck'], local)).code, 0, 'draining it is alive')
-      assert.equal((await runCli(['healthcheck', '--ready'], local)).code, 1, 'draining it is not ready')
+      assert.equal((await runCli(['healthcheck'], local)).code, 0, 'a draining server is live')
+      assert.equal((await runCli(['healthcheck', '--ready'], local)).code, 1, 'a draining server is not ready')
       await server.kill()
       assert.equal((await runCli(['healthcheck'], local)).code, 1)
     })

@@ -45,7 +45,7 @@ async function startTlsServer(t: Scope, engine: Exclude<Engine, 'sqlite'>, hosts
   const url = await startDedicatedDatabase(t, engine, folder, {
     options: engine === 'postgres' ? options.flatMap(setting => ['-c', setting]) : options
   })
-  assert.ok(url, `no program of ${engine} on this machine`)
+  assert.ok(url, `${engine} is not installed`)
   return { url, certificate }
 }
 

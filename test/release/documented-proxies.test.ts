@@ -121,7 +121,7 @@ forEachEngine(
           const { client, id } = await signedInWithItem(t, proxy)
           assert.equal((await submitPictureForm(client, id, largest)).status, 303)
           const rejected = await submitPictureForm(client, id, Buffer.alloc(100 * 1024 * 1024))
-          assert.match(visibleText(rejected.text), /32 MB/, 'the site’s own words')
+          assert.match(visibleText(rejected.text), /32 MB/, 'the error page comes from the site')
         })
 
         test('programs do with every method what they have seen, packed on its way or not', async t => {
@@ -143,7 +143,7 @@ forEachEngine(
 
     test('a slow answer comes through each of them, by HTTP/2 and HTTP/1.1', async t => {
       const [first] = proxies.values()
-      if (!first) return t.skip(skipUnlessInCi('none of them is here'))
+      if (!first) return t.skip(skipUnlessInCi('no documented proxy is installed'))
       const cookie = cookieHeader(await signedIn(t, first))
       databaseProxy.freeze()
       const pages = [...proxies.values()].flatMap(({ url }) => [

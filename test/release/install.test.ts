@@ -35,7 +35,7 @@ describe('a clone', { concurrency: 2 }, () => {
 })
 
 const skipWithoutProgram = (program: string) =>
-  skipUnlessInCi(spawnSync(program, ['--help']).error && `not on this machine: ${program}`) ?? false
+  skipUnlessInCi(spawnSync(program, ['--help']).error && `not installed: ${program}`) ?? false
 
 test('npm warnings count if this package causes them, and not if they are about others', async t => {
   const folder = await createTempFolder(t)

@@ -142,14 +142,14 @@ for (const { commit, hasApi } of EARLIER_RELEASES) {
       }
       assert.doesNotMatch(await run(['migrate']), /held back/)
       await writing.stop()
-      t.diagnostic(`${writing.written.length} written, ${writing.failures.length} of them again`)
+      t.diagnostic(`${writing.written.length} written, ${writing.failures.length} retries`)
       if (hasApi) assert.deepEqual(writing.failures, [])
       assert.deepEqual((await writer.client.items()).map(({ tipo }) => tipo).sort(), writing.written.sort())
 
       assert.deepEqual(
         pickKnownProperties(salt, await addSalt()),
         salt,
-        'a program repeats what it sent to the old release'
+        'retrying an API request sent to the old release returns the same response'
       )
       assert.deepEqual(pickKnownProperties(before, await readAll(site)), before)
       await new Client(t, site).login(ana.client.account)

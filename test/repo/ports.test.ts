@@ -25,7 +25,7 @@ test('no two processes of tests, nor two tests of one, are given the same port',
             output += chunk
             if (output.endsWith('\n')) resolve(output.trim().split(' '))
           })
-          child.once('exit', () => reject(new Error('it ended')))
+          child.once('exit', () => reject(new Error('the child process exited early')))
         })
     )
   )

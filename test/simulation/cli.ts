@@ -13,12 +13,12 @@ function parseCount(text: string): number {
 
 const options = new Command('npm run simulate --')
   .option('--seed <number>', 'the first seed', parseCount, 1)
-  .option('--runs <count>', 'how many consecutive seeds to run', parseCount, 1)
-  .option('--minutes <count>', 'runs consecutive seeds for this long instead', parseCount)
-  .option('--steps <indexes>', 'replays only these steps, and prints them', text =>
+  .option('--runs <count>', 'number of consecutive seeds to run', parseCount, 1)
+  .option('--minutes <count>', 'run consecutive seeds for this many minutes instead', parseCount)
+  .option('--steps <indexes>', 'replay only these steps, and print them', text =>
     text.split(',').filter(Boolean).map(parseCount)
   )
-  .option('--verbose', 'includes every request in the printed steps')
+  .option('--verbose', 'include every request in the printed steps')
   .parse()
   .opts<{ seed: number; runs: number; minutes?: number; steps?: number[]; verbose?: boolean }>()
 

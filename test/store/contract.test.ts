@@ -237,7 +237,7 @@ forEveryEngine('the store', engine => {
       assert.deepEqual(await failureTimes(['s'], 0, 1), [300])
       assert.deepEqual(await failureTimes(['s', 'S'], 0, 10), [400, 300, 200, 100])
       await store.loginFailures.add(db, { id: 'f5', subject: 's', failedAt: 401 })
-      assert.deepEqual(await failureTimes(['s'], 0, 10), [300, 200, 100], 'none after the span')
+      assert.deepEqual(await failureTimes(['s'], 0, 10), [300, 200, 100], 'none after the end of the range')
     })
   })
 
@@ -397,7 +397,7 @@ forEveryEngine('the store', engine => {
       await change(db, ana, async (tx, list) => {
         await touchAll(tx, list)
         const { status } = await change(store.createSession(Number(scaledTimeout(5000))), rui, touchAll)
-        assert.equal(status, 'done', 'while the other list is held')
+        assert.equal(status, 'done', 'while the other list is locked')
       })
     })
   })

@@ -50,11 +50,11 @@ forEachEngine('editing', engine => {
     assert.deepEqual(
       await deviceB.itemService.edit(deviceB.db, access, id, edits, 'k'),
       outcome,
-      'asked again it tells the same'
+      'a replay returns the same result'
     )
     const conflictOnly = await deviceA.itemService.edit(deviceA.db, access, id, { type: edits.type }, 'k2')
     assert.equal('version' in conflictOnly && conflictOnly.version, undefined)
-    assert.equal((await view(access)).list.version, 3, 'nothing was done')
+    assert.equal((await view(access)).list.version, 3, 'no change was recorded')
     const resolved = { type: { seen: 'Leite gordo', value: 'Leite magro' } }
     assert.equal((await deviceA.itemService.edit(deviceA.db, access, id, resolved, 'k2')).status, 'done')
     assert.equal((await getItem(access, id)).type, 'Leite magro')
@@ -151,7 +151,7 @@ forEachEngine('adding', engine => {
     assert.equal(
       (await deviceA.itemService.addItems(deviceA.db, access, [buildItem('a')], { key: 'k' })).status,
       'done',
-      'the key is free'
+      'the key is unused'
     )
   })
 

@@ -16,7 +16,7 @@ forEachEngine('what is done to items', engine => {
     assert.ok(ticked.doneAt)
     assert.equal(ticked.version, 2)
     await deviceB.itemService.tick(deviceB.db, access, { done: [id] })
-    assert.deepEqual(await getItem(access, id), ticked, 'what is ticked already stays as it is')
+    assert.deepEqual(await getItem(access, id), ticked, 'ticking again changes nothing')
     await deviceB.itemService.tick(deviceB.db, access, { open: [id] })
     assert.equal((await getItem(access, id)).doneAt, null)
   })
@@ -98,7 +98,7 @@ forEachEngine('what is done to items', engine => {
     const outcome = await deviceA.itemService.adjust(deviceA.db, access, id, -1)
     assert.equal('thousandths' in outcome && outcome.thousandths, 16_999)
     const rows = await site.database.query(`select quantidade from compras where id_compras = ${id}`)
-    assert.equal(Number(rows[0]?.quantidade), 17, 'the guide’s column is the quantity rounded up')
+    assert.equal(Number(rows[0]?.quantidade), 17, 'the legacy column is the quantity rounded up')
   })
 
   test('a quantity stays above nothing and within 9999', async () => {

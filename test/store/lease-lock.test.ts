@@ -62,7 +62,7 @@ forEachEngine(
       await advanceUntil(clock, 60_000, () => order.length > 0)
       const waiting = second.lock(async () => order.push('second'))
       await advanceUntil(clock, 60_000, () => order.length > 1)
-      assert.deepEqual(order, ['first begins'], 'a minute is four leases')
+      assert.deepEqual(order, ['first begins'], 'still waiting after four lease periods')
       assert.equal(second.messages.length, 1)
       finish()
       await held
@@ -104,13 +104,13 @@ test('the lock of a migration is given up after ten minutes', async () => {
     run,
     classifyMysqlError,
     () => {},
-    async () => assert.fail('two at once'),
+    async () => assert.fail('the lock was granted twice'),
     clock
   )
   const rejected = assert.rejects(locking, /another migration has been running for ten minutes/)
   await clock.advance(9 * 60_000)
   const before = renewals
   await clock.advance(2 * 60_000)
-  assert.ok(renewals > before, 'it was still waiting after nine')
+  assert.ok(renewals > before, 'still waiting after nine minutes')
   await rejected
 })

@@ -35,7 +35,7 @@ forEachEngine('what is taken back', engine => {
     await tick([c])
     const undoTicks = (versionRange: typeof range, key?: string) =>
       deviceB.history.undoTicks(deviceB.db, access, versionRange, key)
-    assert.deepEqual(await undoTicks({ ...range, first: 1 }), { status: 'notThere' }, 'an addition is among them')
+    assert.deepEqual(await undoTicks({ ...range, first: 1 }), { status: 'notThere' }, 'the range includes an addition')
     assert.deepEqual(await undoTicks({ ...range, last: 99 }), { status: 'notThere' })
     const undone = await undoTicks(range, 'k')
     assert.deepEqual(await describeItems(access), ['b 2', 'a 2', '✓c 2'])
@@ -45,7 +45,7 @@ forEachEngine('what is taken back', engine => {
     assert.deepEqual((await describeItems(access)).sort(), ['✓a 2', '✓b 2', '✓c 2'])
     await deviceB.itemService.tick(deviceB.db, access, { open: [a] })
     assert.deepEqual(await undoTicks(range), { status: 'overtaken' })
-    assert.deepEqual((await describeItems(access)).sort(), ['a 2', '✓b 2', '✓c 2'], 'none of them')
+    assert.deepEqual((await describeItems(access)).sort(), ['a 2', '✓b 2', '✓c 2'], 'no tick was undone')
   })
 
   test('a tick, an addition, a quantity, a clear, an edit, and the undo itself', async () => {
@@ -77,11 +77,7 @@ forEachEngine('what is taken back', engine => {
     }
     for (const version of undos.reverse()) await undo(access, version)
     assert.deepEqual(await describeItems(access), finalNames)
-    assert.equal(
-      (await undo(access, versions.at(-1) ?? 0)).status,
-      'done',
-      'what was done again can be taken back again'
-    )
+    assert.equal((await undo(access, versions.at(-1) ?? 0)).status, 'done', 'a redone change can be undone again')
   })
 
   test('but not what something later built on, nor what is too old, nor what is not there', async () => {
@@ -89,7 +85,7 @@ forEachEngine('what is taken back', engine => {
     const [a = 0] = ids
     const increment = getChangeVersion(await deviceA.itemService.adjust(deviceA.db, access, a, 1000))
     await deviceA.itemService.tick(deviceA.db, access, { done: [a] })
-    assert.equal((await undo(access, increment)).status, 'done', 'a tick does not stand in the way of a quantity')
+    assert.equal((await undo(access, increment)).status, 'done', 'a tick does not block undoing an adjustment')
     const overtakenChange = getChangeVersion(await deviceA.itemService.adjust(deviceA.db, access, a, 1000))
     await deviceB.itemService.adjust(deviceB.db, access, a, 1000)
     const before = await view(access)
@@ -152,7 +148,7 @@ forEachEngine('what is taken back', engine => {
       assert.deepEqual(
         [await describeItems(list), await currentVersion(list)],
         [before, versionBefore],
-        'nothing was done'
+        'nothing changed'
       )
     }
     // What came after the move can be taken back all at once, then the move, and then all of it is as it was.

@@ -53,7 +53,7 @@ forEachEngine('lists', engine => {
     assert.equal(await deviceB.itemService.findListView(deviceB.db, party), undefined)
     assert.deepEqual(await deviceA.itemService.addItems(deviceA.db, party, [buildItem('x')]), { status: 'noList' })
     const rows = await site.database.query(`select count(*) as n from compras where id_cliente = ${accountId}`)
-    assert.equal(Number(rows[0]?.n), 3, 'the guide’s application does not see them')
+    assert.equal(Number(rows[0]?.n), 3, 'the legacy application does not see the deleted list’s items')
     assert.deepEqual(
       (await deviceB.lists.findRecentlyRemoved(deviceB.db, accountId)).map(({ name }) => name),
       ['Festa']
@@ -185,7 +185,7 @@ forEachEngine('lists', engine => {
     assert.equal(
       (await deviceA.lists.restore(deviceA.db, createOwnerAccess(accountId, anyList?.id ?? 0))).status,
       'done',
-      'an undo'
+      'restoring ignores the limit'
     )
     assert.deepEqual(await deviceA.lists.create(deviceA.db, accountId, { name: 'y' }), { status: 'tooManyLists' })
   })

@@ -65,7 +65,7 @@ forEachEngine(
         undo: ({ tickVersion }, k) => history.undo(db(), where, tickVersion, k),
         clear: ({ id, tickVersion }, k) => itemService.clear(db(), where, [{ id, version: tickVersion }], k),
         move: ({ id }, k) => itemService.move(db(), where, [id], otherList.listId, k),
-        'add, or more of it': (_, k) => itemService.addItems(db(), where, [buildItem('Leite')], { merge: true, key: k })
+        'add with merge': (_, k) => itemService.addItems(db(), where, [buildItem('Leite')], { merge: true, key: k })
       }
       // Once without losses, so that every statement is prepared: a key and what follows are then a piece each.
       for (const [name, applyChange] of Object.entries({ ...simpleChanges, ...complexChanges })) {
@@ -83,11 +83,11 @@ forEachEngine(
           losesCommit = phase === 'of COMMIT'
           key = changeKey
           const outcome = await applyChange(item, changeKey)
-          assert.equal(key, '', `${name}: the answer ${phase} was really lost`)
-          assert.equal(outcome.status, 'done', `${name}, the answer ${phase} lost`)
-          assert.equal((await view()).list.version, version + 1, `${name}, the answer ${phase} lost: one change`)
+          assert.equal(key, '', `${name}: the response ${phase} was really lost`)
+          assert.equal(outcome.status, 'done', `${name}, the response ${phase} lost`)
+          assert.equal((await view()).list.version, version + 1, `${name}, the response ${phase} lost: one change`)
           const replay = await applyChange(item, changeKey)
-          assert.equal(replay.status, 'already', `${name}: the same again`)
+          assert.equal(replay.status, 'already', `${name}: replay`)
         }
       }
       assert.equal(lostCount, count)

@@ -349,7 +349,7 @@ forEachEngine('random doings of two devices on two servers', engine => {
             assert.deepEqual(
               toComparable(snapshot?.items ?? []),
               stateToComparable(states[pastVersion] as State),
-              `as it was after ${pastVersion}`
+              `snapshot at version ${pastVersion}`
             )
             const delta = await deviceA.history.findChangesSince(deviceA.db, where, pastVersion)
             assert.ok(delta && !delta.full)
@@ -358,7 +358,11 @@ forEachEngine('random doings of two devices on two servers', engine => {
             for (const { id, type, thousandths, note, doneAt } of delta.items) {
               synced.set(id, { type, thousandths, note, isDone: doneAt !== null })
             }
-            assert.deepEqual(stateToComparable(synced), stateToComparable(current), `followed from ${pastVersion}`)
+            assert.deepEqual(
+              stateToComparable(synced),
+              stateToComparable(current),
+              `synced from version ${pastVersion}`
+            )
           }
         }
       ),

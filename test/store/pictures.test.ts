@@ -57,7 +57,7 @@ forEachEngine('pictures and their files', engine => {
     const { hash } = await addPhoto(access, ids[0] as number)
     const orphan = (await files[0].write([Buffer.from('of a write that failed')]))[0] ?? ''
     assert.equal(await sweepOn(1), 0)
-    assert.ok((await listPictureFiles(folder)).includes(orphan), 'not yet')
+    assert.ok((await listPictureFiles(folder)).includes(orphan), 'a new unreferenced file is kept')
     await ageFiles()
     assert.equal(await sweepOn(1), 1)
     const remaining = await listPictureFiles(folder)
@@ -66,7 +66,7 @@ forEachEngine('pictures and their files', engine => {
     // What a writer left that died is no file; what a sweep left that died is put back where it is named, and taken away else.
     await rename(filePath(hash), `${filePath(hash)}.aside`)
     await writeFile(`${filePath(hash)}.0123456789ab.draft`, 'half')
-    assert.ok(await files[1].read(hash), 'read all the same')
+    assert.ok(await files[1].read(hash), 'a file that was set aside is still readable')
     await ageFiles()
     await sweepOn(0)
     assert.ok(await files[1].read(hash))
@@ -114,7 +114,7 @@ forEachEngine('pictures and their files', engine => {
       await ageFiles()
       const [added] = await Promise.all([addPhoto(access, id, jpeg, 1), sweepOn(0), sweepOn(1)])
       assert.equal(added.hash, hash)
-      assert.ok(await files[0].read(hash), 'the file is there')
+      assert.ok(await files[0].read(hash), 'the file exists')
       await sweepOn(0)
       assert.ok(await isIntact(hash))
     }

@@ -26,7 +26,7 @@ test('a node that falls silent is given up: whoever waits on it is told, and the
     failure = error
   })
   await clock.advance(20 + 100)
-  assert.ok(failure instanceof ConnectionLost, 'the statement has ended')
+  assert.ok(failure instanceof ConnectionLost, 'the statement failed with a lost connection')
   assert.deepEqual(reportedNodes, ['node0'])
   assert.ok(connections.every(({ node, isDead }) => isDead === (node === 'node0')))
   assert.equal(other.isClosed(), false)
@@ -44,7 +44,7 @@ test('a node that takes its time is left alone, as long as it gives a sign of li
   const busy = await pool.acquire(deadlineInOneSecond())
   const watched = connections.find(connection => connection !== busy)
   await clock.advance(200)
-  assert.ok((watched?.checks ?? 0) > 10, 'it is asked again and again')
+  assert.ok((watched?.checks ?? 0) > 10, 'the node is pinged repeatedly')
   assert.equal(busy.isClosed(), false)
 })
 
@@ -95,5 +95,5 @@ test('a node that returned has its share of the connections again within a minut
     await clock.advance(1000)
   }
   assert.ok(countOpen('returns') >= 2, `${countOpen('returns')} of 10`)
-  assert.ok(Math.max(...opened) < 10, 'they are not replaced all at once')
+  assert.ok(Math.max(...opened) < 10, 'connections are not replaced all at once')
 })

@@ -13,13 +13,13 @@ test('a connection that is late is asked for again, as it may be on its way to a
   })
   const waiting = pool.acquire(clock.now() + 8000)
   await clock.advance(4 * 20)
-  assert.equal(arrivals.length, 2, 'a second one is asked for')
+  assert.equal(arrivals.length, 2, 'a second attempt was started')
   const [late, quick] = [new FakeConnection('frozen'), new FakeConnection('sound')]
   arrivals[1]?.(quick)
   assert.equal(await waiting, quick)
   arrivals[0]?.(late)
   await clock.advance(1)
-  assert.ok(late.isDead, 'its place is taken')
+  assert.ok(late.isDead, 'the surplus connection is closed')
   assert.equal(pool.gauges.open, 1)
 })
 
@@ -66,14 +66,14 @@ test('while connections are refused they are tried one at a time and less and le
   assert.ok(attempts.length >= 6 && attempts.length <= 8, `${attempts.length} attempts`)
   await clock.advance(5000)
   const pauses = attempts.slice(5).map((at, n) => at - (attempts[n + 4] as number))
-  assert.ok(pauses.length >= 16, 'it goes on trying')
+  assert.ok(pauses.length >= 16, 'the pool keeps retrying')
   assert.ok(
     pauses.every(ms => ms >= 187 && ms <= 313),
     `${pauses}`
   )
   isUp = true
   const connection = (await advanceUntilSettled(Promise.race(waiting))) as FakeConnection
-  assert.ok(connection instanceof FakeConnection, 'whoever waits is served when the way is open again')
+  assert.ok(connection instanceof FakeConnection, 'waiting callers are served after recovery')
 })
 
 test('who waits for a new connection takes one that comes free before', async () => {

@@ -15,7 +15,7 @@ test('a pool keeps connections open beyond those that are asked for', async () =
   const { pool, connections } = createFakePool({ maxSize: 5, minSize: 2 })
   pool.release(await pool.acquire(deadlineInOneSecond()))
   await clock.advance(1)
-  assert.equal(pool.gauges.idle, 2, 'both are there')
+  assert.equal(pool.gauges.idle, 2, 'both connections are open')
   const nodes = await Promise.all(
     [pool.acquire(deadlineInOneSecond()), pool.acquire(deadlineInOneSecond())].map(
       async connection => (await connection).node
@@ -29,10 +29,10 @@ test('a pool puts another connection in the place of one that broke while idle',
   const { pool, connections } = createFakePool({ maxSize: 5, minSize: 2 })
   pool.release(await pool.acquire(deadlineInOneSecond()))
   await clock.advance(1)
-  assert.equal(pool.gauges.idle, 2, 'both are there')
+  assert.equal(pool.gauges.idle, 2, 'both connections are open')
   connections[0]?.simulateClose()
   await clock.advance(1)
-  assert.equal(pool.gauges.idle, 2, 'two again')
+  assert.equal(pool.gauges.idle, 2, 'the broken connection was replaced')
   assert.equal(connections.length, 3)
 })
 
@@ -143,7 +143,7 @@ test('a caller in a hurry does not have a node called silent', async () => {
   connections[0].isUnresponsive = true
   await advanceUntilSettled(pool.acquire(clock.now() + 80).catch(() => undefined))
   assert.equal(connections[0].isDead, true)
-  assert.equal(connections[1].isDead, false, 'its sibling was not asked long enough to be given up')
+  assert.equal(connections[1].isDead, false, 'the node’s other connection stays open')
 })
 
 test('a connection that breaks while idle is never handed out', async () => {
@@ -210,6 +210,6 @@ test('of idle connections that are all dead, one costs a wait; the others are no
   assert.equal(dead.filter(({ checks }) => checks > 0).length, 1)
   assert.ok(
     dead.every(({ node, isDead }) => isDead || node === 'node0'),
-    'those to the same node are gone'
+    'connections to the checked node are closed'
   )
 })

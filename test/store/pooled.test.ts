@@ -35,7 +35,7 @@ function createSession(
     hasCausalReads,
     run,
     async check() {},
-    fetchNodeInfo: () => assert.fail('nobody asks'),
+    fetchNodeInfo: () => assert.fail('describe must not be called'),
     isClosed: () => false,
     destroy,
     onClose() {}
@@ -120,7 +120,7 @@ test('after a write, or when news count, a piece of work waits for causality aga
   assert.equal(await countCausalWaits(() => pooled.transaction(db, run => run('update', [], false))), 1)
   assert.equal(await countCausalWaits(() => db.requireFreshRead()), 1)
   failure = lost
-  assert.equal(await countCausalWaits(() => assert.rejects(write(db))), 1, 'it may have been done')
+  assert.equal(await countCausalWaits(() => assert.rejects(write(db))), 1, 'the failed write may have been applied')
   assert.equal(await countCausalWaits(() => assert.rejects(pooled.transaction(db, run => run('update', [], false)))), 1)
 })
 

@@ -95,11 +95,11 @@ describe('a path from outside', () => {
           assert.match(path, /^\/(?!\/)[\x21-\x7e]*$/)
           assert.ok(!path.includes('\\') || path.indexOf('\\') > path.search(/[?#]/), path)
           assert.equal(resolveInBrowser(path).origin, site)
-          assert.equal(toSafeLocalPath(path), path, 'and it stays as it is')
+          assert.equal(toSafeLocalPath(path), path, 'the result is stable')
         }
       ),
       { numRuns: scaledCaseCount(5000) }
     )
-    assert.ok(accepted > scaledCaseCount(500), `only ${accepted} were looked at`)
+    assert.ok(accepted > scaledCaseCount(500), `only ${accepted} paths were accepted`)
   })
 })

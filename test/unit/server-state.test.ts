@@ -23,5 +23,5 @@ test('a database that no server had is told so when another has it back first, w
   serverState.markDatabaseReachable()
   serverState.markDatabaseUnresponsive()
   serverState.recordPeerCheck('web02')
-  assert.deepEqual(events.at(-1), ['web02', false], 'this one alone lost it')
+  assert.deepEqual(events.at(-1), ['web02', false], 'only this server lost the database')
 })

@@ -34,7 +34,7 @@ describe('a folded name', () => {
     ['Salı', 'sali']
   ]
   for (const names of equivalentNames) {
-    test(`is one for ${names.map(name => `“${name}”`).join(', ')}`, () => {
+    test(`gives the same result for ${names.map(name => `“${name}”`).join(', ')}`, () => {
       assert.deepEqual([...new Set(names.map(foldText))], [foldText(names[1] ?? '')])
     })
   }

@@ -28,7 +28,7 @@ class ShareText extends HTMLElement {
 async function copyText(area: HTMLTextAreaElement): Promise<void> {
   if (navigator.clipboard) return navigator.clipboard.writeText(area.value)
   area.select()
-  if (!document.execCommand('copy')) throw new Error('not copied')
+  if (!document.execCommand('copy')) throw new Error('copy command failed')
 }
 
 customElements.define('share-text', ShareText)

@@ -35,7 +35,7 @@ export async function deleteAccountRows(
   }
 
   const listsTable = ACCOUNT_TABLES.find(({ name }) => name === 'lists')
-  if (!listsTable) throw new Error('accounts have lists')
+  if (!listsTable) throw new Error('the account tables do not include "lists"')
   for (let after: number | undefined; ; ) {
     const db = nextSession()
     if (!db) return 'interrupted'

@@ -111,6 +111,6 @@ function parseScryptCost([n = '32768', r = '8', p = '1']: string[]) {
 /** A damaged row must not keep a processor busy for an hour. */
 function parseCost(text: string, max: number): number {
   const value = Number(text)
-  if (!Number.isInteger(value) || value < 1 || value > max) throw new RangeError(`not a cost: ${text}`)
+  if (!Number.isInteger(value) || value < 1 || value > max) throw new RangeError(`invalid hash cost: ${text}`)
   return value
 }

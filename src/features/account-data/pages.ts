@@ -79,7 +79,7 @@ export function registerAccountDataRoutes(
       clearBrowserStorage(request, reply)
       const { log } = request
       await accountDataService.purge(request.db, id, error =>
-        log.warn({ err: error }, 'an account is not wholly deleted yet')
+        log.warn({ err: error }, 'account deletion is incomplete')
       )
       return respond(request, reply, {
         redirectTo: '/',

@@ -9,13 +9,13 @@ const removedItemSchema = Type.Object(
     id: Type.String({ description: 'The id that it had.' }),
     removed: Type.Boolean({ const: true, description: 'It is no longer on the list.' })
   },
-  { $id: 'RemovedItem', description: 'That an item is gone.', examples: [{ id: '17', removed: true }] }
+  { $id: 'RemovedItem', description: 'An item that was removed.', examples: [{ id: '17', removed: true }] }
 )
 const changesSinceSchema = Type.Object(
   {
-    version: Type.Integer({ description: 'The version of the list by now: what to ask for next time.' }),
+    version: Type.Integer({ description: 'The current version of the list. Send it as `since` next time.' }),
     full: Type.Boolean({
-      description: 'Whether these are all items of the list: whatever else the program has is no longer there.'
+      description: 'Whether these are all the items of the list. If so, the client should discard any others.'
     }),
     items: Type.Array(Type.Union([schemaRef('Item'), schemaRef('RemovedItem')]), {
       description: 'The items that were touched since, as they are now; those that are gone have `removed`.'
@@ -28,7 +28,7 @@ export const changesSinceQuerySchema = Type.Object(
     since: Type.Optional(
       Type.Integer({
         minimum: 0,
-        description: 'The version that the program has. Without it, and where it is too old or was never: everything.'
+        description: 'The version that the client has. If it is missing, too old or unknown, all items are returned.'
       })
     )
   },
@@ -58,14 +58,16 @@ const historyEntrySchema = Type.Object(
     }),
     at: Type.String({ format: 'date-time', description: 'When.' }),
     who: Type.Union([Type.String(), Type.Null()], {
-      description: 'Who; null for a guest, and for an account that is gone.'
+      description: 'The author’s name; null for a guest or a deleted account.'
     }),
     byGuest: Type.Optional(
       Type.Boolean({ description: 'Whether somebody did it by a guest link, without an account.' })
     ),
     canUndo: Type.Boolean({ description: 'Whether it may be undone, unless something else happened meanwhile.' }),
-    undoneBy: Type.Union([Type.Integer(), Type.Null()], { description: 'The change that took it back.' }),
-    undoes: Type.Optional(Type.Integer({ description: 'The change that it took back.' })),
+    undoneBy: Type.Union([Type.Integer(), Type.Null()], {
+      description: 'The version of the change that undid this one.'
+    }),
+    undoes: Type.Optional(Type.Integer({ description: 'The version of the change that this one undid.' })),
     member: Type.Optional(
       Type.Object(
         {
@@ -118,7 +120,7 @@ export const undoSinceSchema = Type.Object(
     since: Type.Integer({
       minimum: 0,
       maximum: Number.MAX_SAFE_INTEGER,
-      description: 'The version of the list as it shall be again.'
+      description: 'The version to revert the list to.'
     })
   },
   {

@@ -138,12 +138,12 @@ export function registerHistoryApiRoutes(
       schema: {
         ...baseSchema,
         operationId: 'undoChange',
-        summary: 'Take a change back, within 30 days',
+        summary: 'Undo a change, within 30 days',
         querystring: emptyQuerySchema,
         params: changeParamsSchema,
         headers: writeHeadersSchema,
         response: responseSchemas(
-          { description: 'The change that took it back, which can be undone itself.', body: schemaRef('Change') },
+          { description: 'The undo, which is a change that can be undone in turn.', body: schemaRef('Change') },
           ...WRITE_ERROR_STATUSES,
           404
         )
@@ -170,10 +170,7 @@ export function registerHistoryApiRoutes(
         headers: writeHeadersSchema,
         body: schemaRef('UndoSince'),
         response: responseSchemas(
-          {
-            description: 'The one change that took it all back, which can be undone itself.',
-            body: schemaRef('Change')
-          },
+          { description: 'The undo, which is a single change that can be undone in turn.', body: schemaRef('Change') },
           ...WRITE_ERROR_STATUSES,
           404
         )

@@ -7,9 +7,11 @@ import { MAX_ITEMS } from '../../lists/items/service.ts'
 import { MAX_LIST_NAME_LENGTH } from '../../lists/schema.ts'
 
 const remarkSchema = Type.Object({
-  line: Type.Union([Type.Integer(), Type.Null()], { description: 'Its number; null where it is about all of it.' }),
-  text: Type.String({ description: 'What stands there, shortened.' }),
-  detail: Type.String({ description: 'What is the matter with it, for people.' })
+  line: Type.Union([Type.Integer(), Type.Null()], {
+    description: 'The line number; null if the remark is about the whole file.'
+  }),
+  text: Type.String({ description: 'The text of the line, shortened.' }),
+  detail: Type.String({ description: 'A human-readable explanation.' })
 })
 const remarkProperties = {
   unread: Type.Array(remarkSchema, { description: 'Lines that were left out.' }),
@@ -65,7 +67,7 @@ export const importQuerySchema = Type.Object(
     decimal: Type.Optional(
       Type.String({
         enum: ['point', 'comma'],
-        description: 'What `1.500` and `1,500` mean where the file does not tell: what is before the fraction.'
+        description: 'The decimal separator for ambiguous numbers such as `1.500` and `1,500`.'
       })
     )
   },
@@ -77,4 +79,4 @@ export const exportQuerySchema = Type.Object(
   { additionalProperties: false }
 )
 
-export const IMPORT_API_DESCRIPTION = `The body is a file of up to ${MAX_IMPORT_MB} MB or ${MAX_ITEMS} items: plain text, Markdown, CSV, JSON, or a spreadsheet (xlsx), of this application or another one. What it is is decided by what is in it. All of its lists are made, or none.`
+export const IMPORT_API_DESCRIPTION = `The body is a file of up to ${MAX_IMPORT_MB} MB or ${MAX_ITEMS} items: plain text, Markdown, CSV, JSON, or a spreadsheet (xlsx), of this application or another one. The format is detected from the content. All of its lists are created, or none.`

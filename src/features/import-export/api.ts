@@ -104,7 +104,7 @@ export function registerImportExportApiRoutes(
         schema: {
           tags: ['files'],
           operationId: 'importLists',
-          summary: 'Make lists of a file',
+          summary: 'Import lists from a file',
           description: IMPORT_API_DESCRIPTION,
           querystring: importQuerySchema,
           headers: writeHeadersSchema,

@@ -178,7 +178,7 @@ export function registerBulkItemApiRoutes(
         strict: true
       })
       if (!('to' in outcome)) throw await toProblem(request, outcome, refs)
-      if (!outcome.to) throw new Error('a move has no other list')
+      if (!outcome.to) throw new Error('move result has no target list')
       return markIfReplayed(reply, outcome.status).send({ ...toChangeJson(outcome), to: toChangeJson(outcome.to) })
     }
   )
@@ -187,7 +187,7 @@ export function registerBulkItemApiRoutes(
     'copy',
     {
       operationId: 'copyItems',
-      summary: 'Put the same on another list, to buy, all or none',
+      summary: 'Copy items to another list, unticked, all or none',
       body: 'Copy',
       success: { description: 'What is on the other list now.', body: schemaRef('Additions') }
     },
@@ -213,7 +213,7 @@ export function registerBulkItemApiRoutes(
     'fill',
     {
       operationId: 'fillList',
-      summary: 'Put all that is on a list, such as a template, on this one, to buy',
+      summary: 'Copy all items of another list, such as a template, to this one, unticked',
       body: 'Filling',
       success: { description: 'What is on the list now.', body: schemaRef('Additions') }
     },

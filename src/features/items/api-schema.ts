@@ -12,7 +12,7 @@ import {
 import { schemaRef } from '../../http/api/response-schemas.ts'
 
 const MERGE_DESCRIPTION =
-  'Whether what is on the list already, by name, unit and shop (or without one), becomes more instead, and to buy again if it was ticked off.'
+  'Whether to increase the quantity of an existing item with the same name, unit and shop (or no shop) instead, and untick it.'
 
 /** The most items that one request may name. */
 const MAX_IDS_PER_REQUEST = 500
@@ -57,7 +57,9 @@ const addedItemSchema = Type.Object(
   {
     ...itemJsonSchema.properties,
     merged: Type.Optional(
-      Type.Boolean({ description: 'Where `merge` was asked for: whether it was on the list before, and is more now.' })
+      Type.Boolean({
+        description: 'Only with `merge`: whether the item already existed and its quantity was increased.'
+      })
     )
   },
   {
@@ -72,7 +74,7 @@ const additionsSchema = Type.Object(
     list: Type.String({ description: 'The id of the list that they are on now.' }),
     version: Type.Integer({ description: 'The number of the change on that list, by which it can be undone.' }),
     items: Type.Array(Type.Unsafe<AddedItemJson>(schemaRef('AddedItem')), {
-      description: 'What they became. Of items that were named, in their order: two that became one are there twice.'
+      description: 'The resulting items, in the order of the request. Two that were merged into one appear twice.'
     })
   },
   {
@@ -115,7 +117,7 @@ const copySchema = Type.Object(
 const fillSchema = Type.Object(
   {
     from: listId('The id of the list whose items are put on this one, such as a template; or `first`.'),
-    merge: Type.Optional(Type.Boolean({ description: `${MERGE_DESCRIPTION} Without it: yes.` }))
+    merge: Type.Optional(Type.Boolean({ description: `${MERGE_DESCRIPTION} True by default.` }))
   },
   { $id: 'Filling', ...strict, description: 'What to fill a list with.', examples: [{ from: '9' }] }
 )
@@ -146,7 +148,7 @@ const changeProperties = {
 }
 const changeSchema = Type.Object(changeProperties, {
   $id: 'Change',
-  description: 'What a write came to.',
+  description: 'The result of a write.',
   examples: [{ list: '7', version: 13 }]
 })
 

@@ -134,7 +134,7 @@ export function registerItemApiRoutes(
       schema: {
         ...baseSchema,
         operationId: 'addItem',
-        summary: 'Add an item, or more of one that is there',
+        summary: 'Add an item, or increase the quantity of an existing one',
         params: listParamsSchema,
         headers: writeHeadersSchema,
         body: schemaRef('ItemToAdd'),
@@ -142,7 +142,7 @@ export function registerItemApiRoutes(
           [
             {
               status: 200,
-              description: 'With `merge`: the item that was there, and is more now.',
+              description: 'With `merge`: the existing item, with its increased quantity.',
               body: schemaRef('AddedItem'),
               hasEtag: true,
               headers: LOCATION_HEADER
@@ -168,7 +168,7 @@ export function registerItemApiRoutes(
       })
       if (!('items' in outcome)) throw problemForReason(outcome.status)
       const [added] = await toAddedItemsJson(request, historyService, outcome, merge)
-      if (!added) throw new Error('an item was added and is not in its change')
+      if (!added) throw new Error('the added item is missing from its change')
       reply
         .header('etag', formatVersionEtag(added.version))
         .header('location', `${request.list.base}/items/${added.id}`)
@@ -227,7 +227,7 @@ export function registerItemApiRoutes(
         getIdempotencyKey(request),
         parseIfMatch(request)
       )
-      if (outcome.status === 'conflict') throw new Error('nobody said what was seen')
+      if (outcome.status === 'conflict') throw new Error('unexpected conflict: the edit had no previous values')
       if (!('listId' in outcome)) throw await toProblem(request, reply, outcome)
       return sendItem(request, reply, outcome)
     }
@@ -239,7 +239,7 @@ export function registerItemApiRoutes(
       schema: {
         ...baseSchema,
         operationId: 'adjustItem',
-        summary: 'More or less of an item',
+        summary: 'Increase or decrease the quantity of an item',
         params: itemParamsSchema,
         headers: writeHeadersSchema,
         body: schemaRef('Adjustment'),

@@ -8,12 +8,12 @@ const nullableDateTime = (description: string) =>
   Type.Union([Type.String({ format: 'date-time' }), Type.Null()], { description })
 
 const listProperties = {
-  id: Type.String({ description: 'By which paths name it.' }),
+  id: Type.String({ description: 'The id used in paths.' }),
   name: Type.String({ description: 'Empty for the first list until somebody names it.' }),
   version: Type.Integer({ description: 'The number of its latest change.' }),
   isFirst: Type.Boolean({ description: 'Whether it is the account’s first list, which is always there.' }),
   isTemplate: Type.Boolean({ description: IS_TEMPLATE_DESCRIPTION }),
-  putAwayAt: nullableDateTime('When it was put out of sight; null while it is in use.')
+  putAwayAt: nullableDateTime('When it was archived; null while it is in use.')
 }
 const EXAMPLE = { id: '7', name: 'Festa', version: 12, isFirst: false, isTemplate: false, putAwayAt: null }
 
@@ -58,7 +58,7 @@ export const listUpdateSchema = Type.Object(
   {
     name: Type.Optional(name),
     isTemplate: Type.Optional(Type.Boolean({ description: IS_TEMPLATE_DESCRIPTION })),
-    isPutAway: Type.Optional(Type.Boolean({ description: 'Whether it is out of sight, with all that is on it.' }))
+    isPutAway: Type.Optional(Type.Boolean({ description: 'Whether it is archived.' }))
   },
   {
     $id: 'ListChanges',

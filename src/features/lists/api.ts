@@ -153,7 +153,7 @@ export function registerListApiRoutes(api: FastifyInstance, { listService }: { l
       schema: {
         ...baseSchema,
         operationId: 'editList',
-        summary: 'Rename a list, put it away, take it back',
+        summary: 'Rename, archive or unarchive a list',
         params: listParamsSchema,
         headers: requiredIfMatchHeadersSchema,
         body: schemaRef('ListChanges'),

@@ -153,7 +153,7 @@ const formEncode = (text: string): string =>
 async function withProviderTimeout<R>(work: () => Promise<R>): Promise<R> {
   const controller = new AbortController()
   const timeout = sleep(PROVIDER_TIMEOUT_SECONDS * 1000, undefined, { signal: controller.signal }).then(() => {
-    throw new Error(`no answer within ${PROVIDER_TIMEOUT_SECONDS} s`)
+    throw new Error(`no response within ${PROVIDER_TIMEOUT_SECONDS} s`)
   })
   try {
     return await Promise.race([work(), timeout])

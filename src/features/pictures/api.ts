@@ -57,13 +57,13 @@ const fileHeaders = Type.Object({
   ...readHeadersSchema.properties,
   Range: Type.Optional(
     Type.String({
-      description: 'The bytes that are wanted, as one range; several, or what is none, are answered with all.',
+      description: 'A single byte range. With several ranges or an invalid one, the whole file is sent.',
       examples: ['bytes=0-1023']
     })
   ),
   'If-Range': Type.Optional(
     Type.String({
-      description: 'The ETag of what there is the rest of: of another file all is sent.',
+      description: 'The ETag of the partly downloaded file. If it does not match, the whole file is sent.',
       examples: [`"${'3b8f'.repeat(16)}"`]
     })
   )
@@ -236,7 +236,7 @@ export function registerPictureApiRoutes(
           ...baseSchema,
           operationId: 'addPicture',
           summary: 'Add a picture to an item',
-          description: `The body is the picture itself: JPEG, PNG or WebP of up to ${MAX_UPLOAD_MB} MB and 50 million pixels. What it is is decided by what is in it. Kept is a JPEG made of it: upright, at most 1,600 pixels on each side, without place and time. The same picture again is there once. An item has up to ${MAX_PICTURES_PER_ITEM}, an account up to ${MAX_PICTURES_PER_ACCOUNT}.`,
+          description: `The body is the picture itself: JPEG, PNG or WebP of up to ${MAX_UPLOAD_MB} MB and 50 million pixels. The format is detected from the content. It is stored as a JPEG: upright, at most 1,600 pixels on each side, without location and time. A repeated picture is stored once. An item has up to ${MAX_PICTURES_PER_ITEM}, an account up to ${MAX_PICTURES_PER_ACCOUNT}.`,
           params: itemParamsSchema,
           headers: optionalIfMatchHeadersSchema,
           body: {

@@ -19,7 +19,7 @@ const roleSchema = (description: string) => Type.String({ enum: ['writer', 'read
 
 const memberSchema = Type.Object(
   {
-    id: Type.String({ description: 'By which paths name them.' }),
+    id: Type.String({ description: 'The id used in paths.' }),
     name: Type.String({ description: 'What they are called.' }),
     role: Type.String({ enum: ['owner', 'writer', 'reader'], description: 'What they may do with the list.' })
   },
@@ -44,9 +44,9 @@ const newInvitationSchema = Type.Object(
 )
 const invitationSchema = Type.Object(
   {
-    id: Type.String({ description: 'Names the invitation, and opens nothing.' }),
+    id: Type.String({ description: 'Identifies the invitation. It grants no access.' }),
     url: Type.String({
-      description: 'The link to send, told this once. A path where the service does not know its address.'
+      description: 'The link to send, returned only here. Only a path if the server does not know its public URL.'
     }),
     expiresAt: Type.String({ format: 'date-time', description: 'Until when it can be accepted.' })
   },
@@ -68,7 +68,7 @@ const newGuestLinkSchema = Type.Object(
     may: Type.Optional(
       Type.String({
         enum: ['read', 'write'],
-        description: 'What whoever has it may do: see the list, or tick and add, too. By default `read`.'
+        description: 'What a guest may do: see the list, or also tick and add. By default `read`.'
       })
     ),
     days: Type.Optional(Type.Integer({ minimum: 1, maximum: 365, description: 'How long it works; by default 365.' }))
@@ -76,7 +76,7 @@ const newGuestLinkSchema = Type.Object(
   {
     $id: 'NewGuestLink',
     additionalProperties: false,
-    description: 'A link to make for who has no account.',
+    description: 'A link to create for guests without an account.',
     examples: [{ may: 'write', days: 365 }]
   }
 )

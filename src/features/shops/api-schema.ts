@@ -27,7 +27,7 @@ const listByShopSchema = Type.Object(
   { $id: 'Walk', description: 'A list as its page shows it: by shop, in the order that the account set.' }
 )
 
-const version = Type.Integer({ description: 'The number of the order: what its ETag says. 0 before it was ever set.' })
+const version = Type.Integer({ description: 'The version of the order, as in its ETag. 0 until it is first set.' })
 const shopNames = (description: string) =>
   Type.Array(Type.String({ maxLength: MAX_TEXT_LENGTH }), {
     maxItems: MAX_ORDERED_NAMES,
@@ -50,7 +50,9 @@ const shopOrderSchema = Type.Object(
       maxItems: MAX_ORDERED_NAMES,
       description: `Their names: those that the order has, then the others by name. Empty: what may be bought anywhere. ${TRUNCATION_NOTE}`
     }),
-    learns: Type.Boolean({ description: 'Whether orders are learned from that in which things are ticked off.' })
+    learns: Type.Boolean({
+      description: 'Whether the order is learned from the sequence in which items are ticked off.'
+    })
   },
   {
     $id: 'ShopOrder',

@@ -31,7 +31,7 @@ function registerOrderRoutes(api: FastifyInstance, shopService: ShopService): vo
   const putSchema = {
     ...baseSchema,
     description:
-      'It is no change of a list and has no undo. The keys of its latest five requests are remembered; a later one is held back by its If-Match.',
+      'This is not a change to a list and cannot be undone. The idempotency keys of the latest five requests are stored; the retry of an older one fails its If-Match.',
     headers: requiredIfMatchHeadersSchema,
     response: responseSchemas(
       { description: 'The order, as it was set.', body: schemaRef('OrderSet'), hasEtag: true },

@@ -24,7 +24,7 @@ const suggestionSchema = Type.Object(
 )
 const suggestionsSchema = Type.Object(
   { suggestions: Type.Array(schemaRef('Suggestion'), { description: 'The likeliest first.' }) },
-  { $id: 'Suggestions', description: 'What may be meant.' }
+  { $id: 'Suggestions', description: 'Completions for a name.' }
 )
 const querySchema = Type.Object(
   {
@@ -33,7 +33,7 @@ const querySchema = Type.Object(
         maxLength: MAX_TEXT_LENGTH,
         default: '',
         description:
-          'The beginning of a name, or of a word in it; accents and case do not matter. Of nothing: what is bought most.'
+          'The beginning of a name, or of a word in it; accents and case do not matter. If empty, the most bought items are returned.'
       })
     ),
     limit: Type.Optional(

@@ -25,7 +25,7 @@ export function registerAccountApiRoute(api: FastifyInstance): void {
       schema: {
         operationId: 'getAccount',
         tags: ['account'],
-        summary: 'Whom the token acts for, and how far',
+        summary: 'The account and scope of the token',
         querystring: Type.Object({}, { additionalProperties: false }),
         response: responseSchemas({ description: 'The account.', body: schemaRef('Account') })
       }

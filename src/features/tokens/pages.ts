@@ -65,7 +65,7 @@ export function registerTokenRoutes(
     const checked = newTokenForm.check(fields)
     if (!checked.ok) return respond(request, reply, { status: 400, error: 'invalid', errors: checked.errors, page })
     const { current, name, scope, days } = checked.value
-    if (!isTokenScope(scope)) throw new Error('a scope was not checked')
+    if (!isTokenScope(scope)) throw new Error('token scope was not validated')
     const confirmed = await accountService.confirmPassword(db, account.id, current)
     if (confirmed !== 'right') return rejectPassword(request, reply, confirmed, { error: 'account', page })
 

@@ -63,6 +63,6 @@ const createAuthProblem = (code: ProblemCode, challenge: string) =>
 
 /** Of a route behind `bearer`. */
 export function getCaller({ caller }: FastifyRequest): ApiCaller {
-  if (!caller) throw new Error('a route of the API ran without a token')
+  if (!caller) throw new Error('an API route ran without a token')
   return caller
 }

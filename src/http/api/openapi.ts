@@ -1,23 +1,23 @@
 import swagger from '@fastify/swagger'
 import type { FastifyInstance } from 'fastify'
 
-const API_DESCRIPTION = `Lists, items and what happened to them, as on the pages.
+const API_DESCRIPTION = `Lists, their items and their history, as on the web pages.
 
-**Tokens.** \`Authorization: Bearer carrinho_…\`, made on the account page or by \`carrinho token add\`. Scope \`read\` may
-GET, scope \`write\` everything. No cookie is set or read.
+**Tokens.** \`Authorization: Bearer carrinho_…\`, created on the account page or with \`carrinho token add\`. Scope \`read\` may
+only GET; scope \`write\` may use every method. No cookie is set or read.
 
-**Writes** carry \`Idempotency-Key\`: a key chosen before the request is sent. Sent again with the same key, a request is
-done once however often it arrives, and answers the same, also when what it was about is gone by then. Another request with that key
-is a 422. While the first is still at work, the same request waits for it, two seconds at most; then it is a 409 \`in_progress\` with
-\`Retry-After\`. A refused request leaves its key free. A key belongs to the account; it is remembered for a year.
+**Writes** carry \`Idempotency-Key\`: a key that the client chooses. A request that is retried with the same key is
+applied only once and gets the same response, even if its resource has since been deleted. A different request with that key
+gets 422. While the first request is in progress, a retry waits for up to two seconds, and then gets 409 \`in_progress\` with
+\`Retry-After\`. A rejected request does not use up its key. Keys are scoped to the account and stored for a year.
 
-**Versions.** Every write raises its list's \`version\` by one and answers the number of its change. \`changes?since=\` tells what
-happened since a version. Lists and items have an \`ETag\`; what would overwrite what somebody else may have changed wants it as \`If-Match\`.
+**Versions.** Every write increments its list's \`version\` and returns the version of its change. \`changes?since=\` lists what
+happened since a version. Lists and items have an \`ETag\`; a write that could overwrite another user's change requires it in \`If-Match\`.
 
-**Limits.** A token's requests are counted by each web server for itself, in the headers \`RateLimit-*\`; one too many is a 429 with \`Retry-After\`.
-The writes of an account are limited in the same way, over all its tokens and sessions.
+**Limits.** Each web server counts a token's requests separately and reports them in the \`RateLimit-*\` headers; over the limit, it returns 429 with \`Retry-After\`.
+An account's writes are limited in the same way, across all its tokens and sessions.
 
-**Problems** are RFC 9457, in the language of \`Accept-Language\`, with a \`code\` for programs.`
+**Problems** follow RFC 9457, in the language of \`Accept-Language\`, with a machine-readable \`code\`.`
 
 /** The OpenAPI document, made of the schemas of the routes that follow. Returns it, once the application is ready. */
 export async function registerOpenApi(scope: FastifyInstance): Promise<() => object> {
@@ -31,17 +31,17 @@ export async function registerOpenApi(scope: FastifyInstance): Promise<() => obj
         description: API_DESCRIPTION,
         license: { name: 'MIT', identifier: 'MIT' }
       },
-      servers: [{ url: '/', description: 'Where this document is.' }],
+      servers: [{ url: '/', description: 'The server of this document.' }],
       tags: [
-        { name: 'account', description: 'Whom a token acts for.' },
+        { name: 'account', description: 'The account that a token acts for.' },
         { name: 'lists', description: 'Lists of the account.' },
         { name: 'items', description: 'Items of a list.' },
-        { name: 'files', description: 'Lists as files: taken along, and brought back.' },
+        { name: 'files', description: 'Export and import of lists.' },
         { name: 'pictures', description: 'Pictures of items.' },
-        { name: 'shops', description: 'In which order the account goes to shops, and through them.' },
-        { name: 'members', description: 'Who uses a list, and invitations to it.' },
-        { name: 'changes', description: 'What happened to a list, and taking it back.' },
-        { name: 'suggestions', description: 'What the account buys.' }
+        { name: 'shops', description: "The order of the account's shops, and of the items within each shop." },
+        { name: 'members', description: 'The members of a list, and invitations to it.' },
+        { name: 'changes', description: 'The history of a list, and undo.' },
+        { name: 'suggestions', description: "Suggestions from the account's past purchases." }
       ],
       components: {
         securitySchemes: {

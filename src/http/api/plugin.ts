@@ -55,7 +55,7 @@ export async function registerApi(
         authenticated.addHook('onRequest', async () => {
           // On another schema even a token may not be what it seems.
           if (!serverState.isSchemaCompatible)
-            throw databaseUnavailableError(new Error('this release cannot serve on the schema'))
+            throw databaseUnavailableError(new Error('database schema is incompatible with this release'))
         })
         requireBearerToken(authenticated, { tokenService })
         // Counted by each server for itself: a table of counters would cost every read of the API a write.

@@ -72,38 +72,46 @@ export type ProblemCode = keyof typeof PROBLEM_STATUSES
 
 const fieldProblemSchema = Type.Object({
   field: Type.String({ description: 'The name of the field, parameter or header.' }),
-  in: Type.String({ enum: ['body', 'query', 'path', 'header'], description: 'Where it is.' }),
-  pointer: Type.Optional(Type.String({ description: 'In a body: where, as an RFC 6901 pointer.' })),
-  detail: Type.String({ description: 'What is wrong with it, for people.' })
+  in: Type.String({
+    enum: ['body', 'query', 'path', 'header'],
+    description: 'The part of the request that holds the field.'
+  }),
+  pointer: Type.Optional(Type.String({ description: 'For a body field: its location, as an RFC 6901 pointer.' })),
+  detail: Type.String({ description: 'A human-readable explanation of the error.' })
 })
 
 export const problemSchema = Type.Object(
   {
     type: Type.String({
       format: 'uri-reference',
-      description: 'Names the kind of problem, and leads to what is said of it.'
+      description: 'Identifies the problem type and links to its documentation.'
     }),
-    title: Type.String({ description: 'The kind of problem, for people, in the language of Accept-Language.' }),
-    status: Type.Integer({ description: 'The status of the answer.' }),
-    detail: Type.String({ description: 'What can be done about it, for people.' }),
+    title: Type.String({
+      description: 'A human-readable summary of the problem type, in the language of Accept-Language.'
+    }),
+    status: Type.Integer({ description: 'The HTTP status of the response.' }),
+    detail: Type.String({ description: 'Human-readable advice on resolving the problem.' }),
     code: Type.String({
       enum: Object.keys(PROBLEM_STATUSES),
-      description: 'The kind of problem, for programs. There may be more one day.'
+      description: 'The machine-readable problem type. More codes may be added.'
     }),
-    requestId: Type.String({ description: 'What the log of the service knows the request by.' }),
+    requestId: Type.String({ description: 'The id of the request in the server log.' }),
     errors: Type.Optional(
       Type.Array(fieldProblemSchema, {
         description:
-          'Of `invalid`, of a picture that is not taken, of an id that is in a request twice, and of `not_found` where a body names what is not there: each of these.'
+          'The offending fields: for `invalid`, a rejected picture, an id that occurs twice in a request, and `not_found` when the body refers to something missing.'
       })
     ),
     current: Type.Optional(
-      Type.Object({}, { additionalProperties: true, description: 'Of `precondition_failed`: how it is now.' })
+      Type.Object(
+        {},
+        { additionalProperties: true, description: 'For `precondition_failed`: the current state of the resource.' }
+      )
     )
   },
   {
     $id: 'Problem',
-    description: 'Why a request was refused or failed (RFC 9457).',
+    description: 'The reason why a request was rejected or failed (RFC 9457).',
     examples: [
       {
         type: '/api#invalid',

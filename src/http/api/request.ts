@@ -8,7 +8,7 @@ import { Problem } from './problem.ts'
 const idempotencyKeySchema = Type.String({
   pattern: '^("[!#-~]{1,200}"|[!#-~]{1,200})$',
   description:
-    'A key chosen before the request is sent, such as a UUID. With the same key the same request is done once, however often it is sent; another request with it is refused.',
+    'A key chosen by the client, such as a UUID. A request that is retried with the same key is applied only once; a different request with that key is rejected.',
   examples: ['8a7d4c0e-3f5b-4c3a-9a57-0c5f0a1f7d11']
 })
 const etagHeaderSchema = (description: string) => Type.String({ description, examples: ['"12"'] })
@@ -18,17 +18,17 @@ export const writeHeadersSchema = Type.Object({ 'Idempotency-Key': idempotencyKe
 
 export const optionalIfMatchHeadersSchema = Type.Object({
   'Idempotency-Key': idempotencyKeySchema,
-  'If-Match': Type.Optional(etagHeaderSchema('Does it only if the ETag is still this one, or one of these.'))
+  'If-Match': Type.Optional(etagHeaderSchema('Applies the request only if the current ETag is one of these.'))
 })
 
 /** For what would overwrite what somebody else may have changed: whoever wants that says so, with `*`. */
 export const requiredIfMatchHeadersSchema = Type.Object({
   'Idempotency-Key': idempotencyKeySchema,
-  'If-Match': etagHeaderSchema('The ETag of what was seen, or `*` to do it whatever it is now.')
+  'If-Match': etagHeaderSchema('The ETag that the client last read, or `*` to apply the request unconditionally.')
 })
 
 export const readHeadersSchema = Type.Object({
-  'If-None-Match': Type.Optional(etagHeaderSchema('An ETag: what still has it is not sent again.'))
+  'If-None-Match': Type.Optional(etagHeaderSchema('An ETag. If it still matches, the response is 304.'))
 })
 
 export const emptyQuerySchema = Type.Object({}, { additionalProperties: false })

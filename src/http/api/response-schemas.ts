@@ -7,59 +7,63 @@ const stringHeader = (description: string) => ({ type: 'string', description })
 const integerHeader = (description: string) => ({ type: 'integer', description })
 
 const RATE_LIMIT_HEADERS = {
-  'RateLimit-Limit': integerHeader('Requests a minute that this token may make of one web server.'),
-  'RateLimit-Remaining': integerHeader('How many of them are left.'),
-  'RateLimit-Reset': integerHeader('Seconds until they are counted anew.')
+  'RateLimit-Limit': integerHeader('The requests per minute that this token may send to one web server.'),
+  'RateLimit-Remaining': integerHeader('The requests remaining in the current window.'),
+  'RateLimit-Reset': integerHeader('Seconds until the window resets.')
 }
 const REPLAYED_HEADER = {
-  'Idempotency-Replayed': { type: 'string', const: 'true', description: 'This very request was carried out before.' }
+  'Idempotency-Replayed': {
+    type: 'string',
+    const: 'true',
+    description: 'The request was already applied, and this response is a replay.'
+  }
 }
-const ETAG_HEADER = { ETag: stringHeader('What this is now, for If-Match and If-None-Match.') }
+const ETAG_HEADER = { ETag: stringHeader('The current version of the resource, for If-Match and If-None-Match.') }
 
 export const CONTENT_RANGE_HEADER = {
-  'Content-Range': stringHeader('Which bytes these are, and how many there are (RFC 9110).')
+  'Content-Range': stringHeader('The byte range that was sent, and the total size (RFC 9110).')
 }
 
 const ERROR_RESPONSES: Record<number, { description: string; headers?: Record<string, object> }> = {
-  400: { description: 'Something that was sent will not do; `errors` names each field.' },
+  400: { description: 'The request is invalid; `errors` lists each invalid field.' },
   401: {
     description: 'The token is missing, mistyped, unknown, expired or revoked; `code` says which.',
     headers: { 'WWW-Authenticate': stringHeader('RFC 6750.') }
   },
-  403: { description: 'The token may only read.', headers: { 'WWW-Authenticate': stringHeader('RFC 6750.') } },
-  404: { description: 'It does not exist, or is not of this account.' },
+  403: { description: 'The token is read-only.', headers: { 'WWW-Authenticate': stringHeader('RFC 6750.') } },
+  404: { description: 'The resource does not exist, or this account has no access to it.' },
   409: {
     description:
-      'What is there does not allow it, and nothing was done; or, of a write, the same request is still in progress (`in_progress`). `code` says which.',
-    headers: { 'Retry-After': integerHeader('Seconds to wait, of `in_progress`.') }
+      'The request conflicts with the current state and nothing was changed, or the same write is still in progress (`in_progress`). `code` says which.',
+    headers: { 'Retry-After': integerHeader('Seconds to wait, for `in_progress`.') }
   },
   412: {
-    description: 'It is not as If-Match says. Nothing was done; `current` is how it is now.',
+    description: 'If-Match does not match. Nothing was changed; `current` holds the current state.',
     headers: ETAG_HEADER
   },
   413: {
     description:
-      'The body is too large: it may have 64 KiB, a file with lists 5 MB, a picture 32 MB and 50 million pixels.'
+      'The body is too large: the limit is 64 KiB, 5 MB for a file with lists, and 32 MB and 50 million pixels for a picture.'
   },
   415: {
-    description:
-      'The Content-Type is none that is taken here, or what is sent as a picture is none that can be kept (`not_a_picture`).'
+    description: 'The Content-Type is not supported, or the upload is not a supported picture (`not_a_picture`).'
   },
-  416: { description: 'It has none of these bytes.', headers: CONTENT_RANGE_HEADER },
-  422: { description: 'The key was used for another request. Nothing was done.' },
+  416: { description: 'The requested range is not satisfiable.', headers: CONTENT_RANGE_HEADER },
+  422: { description: 'The idempotency key was used for a different request. Nothing was changed.' },
   428: { description: 'If-Match is missing.' },
   429: {
     description: 'This token made too many requests, or its account too many changes in a day (`history_limit`).',
     headers: { ...RATE_LIMIT_HEADERS, 'Retry-After': integerHeader('Seconds to wait.') }
   },
-  500: { description: 'A fault of the service.' },
+  500: { description: 'An internal server error.' },
   503: {
     description:
-      'The database does not answer, or has no room; or there is too much to do; or the folder of pictures does not answer (`pictures_away`), or there is none (`pictures_off`). The request may be repeated with the same key.',
+      'The database is unavailable or full, the server is overloaded, or picture storage is unavailable (`pictures_away`) or not configured (`pictures_off`). The request may be retried with the same idempotency key.',
     headers: { 'Retry-After': integerHeader('Seconds to wait.') }
   },
   504: {
-    description: 'This web server has no database, and another one has. The request may be repeated with the same key.',
+    description:
+      'This web server cannot reach the database, but another one can. The request may be retried with the same idempotency key.',
     headers: { 'Retry-After': integerHeader('Seconds to wait.') }
   }
 }
@@ -88,7 +92,7 @@ export const conditionalResponseSchemas = (
   responseSchemas(
     [
       ...[successes].flat().map(success => ({ ...(success as SuccessResponse), hasEtag: true })),
-      { status: 304, description: 'It still has one of the ETags of If-None-Match.', hasEtag: true }
+      { status: 304, description: 'The resource still matches one of the ETags in If-None-Match.', hasEtag: true }
     ],
     ...errorStatuses
   )

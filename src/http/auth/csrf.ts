@@ -30,7 +30,7 @@ export function registerCsrf(app: FastifyInstance, { config }: { config: Config 
     Tokens({ hmacKey: key.toString('base64url') })
   )
   const [currentIssuer] = issuers
-  if (currentIssuer === undefined) throw new Error('nothing to sign with')
+  if (currentIssuer === undefined) throw new Error('no signing key')
   // Open tabs of older releases have tokens with another key, and a cookie without `__Host-`.
   const legacyIssuers = config.sessionSecrets.map(secret =>
     Tokens({ hmacKey: createHash('sha256').update(`csrf ${secret}`).digest('base64url') })
@@ -135,7 +135,7 @@ function createCrossSiteLogger(): (request: FastifyRequest) => void {
     logged.add(key)
     request.log.warn(
       hosts,
-      'refused a form as of another site; if it is ours, the proxy has to pass on the host, see docs/operating.md'
+      'rejected cross-site form; if unexpected, check that the proxy forwards Host (see docs/operating.md)'
     )
   }
 }

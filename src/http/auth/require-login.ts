@@ -28,7 +28,7 @@ export function sendLoginRequired(request: FastifyRequest, reply: FastifyReply):
 /** The signed-in account of a route behind `membersOnly`. */
 export function getAccount(request: FastifyRequest): Account {
   const account = request.account
-  if (!account) throw new Error('a members-only route ran without an account')
+  if (!account) throw new Error('a route that requires login ran without an account')
   return account
 }
 

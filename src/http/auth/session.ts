@@ -93,7 +93,11 @@ export async function registerSessions(
       createSessionId(request?.isSharedComputer === true) + (config.serverRoute ? `.${config.serverRoute}` : ''),
     rolling: false,
     saveUninitialized: false,
-    store: createDatabaseSessionStore(store, config, createBackgroundFailureLogger(app, 'a session was not touched'))
+    store: createDatabaseSessionStore(
+      store,
+      config,
+      createBackgroundFailureLogger(app, 'failed to record session activity')
+    )
   })
 
   const loadSession = (request: FastifyRequest, id: string) =>
@@ -150,7 +154,7 @@ export async function registerSessions(
 
 /** The hash of the session by which an account is signed in, behind `membersOnly`. */
 export function getCurrentSessionHash({ account, session }: FastifyRequest): string {
-  if (!account) throw new Error('a members-only route ran without a session')
+  if (!account) throw new Error('a route that requires login ran without a session')
   return hashSessionId(session.sessionId)
 }
 

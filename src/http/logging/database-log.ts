@@ -13,15 +13,15 @@ export function withStoreLogging(counters: StoreEvents, getLogger: () => Fastify
     ...counters,
     retried(cause, origin) {
       counters.retried(cause, origin)
-      getLogger()?.info({ ...toOriginFields(origin), cause }, 'running again')
+      getLogger()?.info({ ...toOriginFields(origin), cause }, 'retrying database operation')
     },
     unknownOutcomeResolved(origin) {
       counters.unknownOutcomeResolved(origin)
-      getLogger()?.info(toOriginFields(origin), 'an unknown commit is resolved')
+      getLogger()?.info(toOriginFields(origin), 'resolved commit with unknown outcome')
     },
     causalReadTimedOut(node, origin) {
       counters.causalReadTimedOut(node, origin)
-      getLogger()?.info({ ...toOriginFields(origin), node }, 'a causal read timed out')
+      getLogger()?.info({ ...toOriginFields(origin), node }, 'causal read timed out')
     },
     connectionDiscarded(reason, node, origin) {
       counters.connectionDiscarded(reason, node, origin)
@@ -32,15 +32,15 @@ export function withStoreLogging(counters: StoreEvents, getLogger: () => Fastify
     },
     storageFull(cause, origin) {
       counters.storageFull(cause, origin)
-      getLogger()?.warn({ ...toOriginFields(origin), cause }, "the database's storage is full, a write was given up")
+      getLogger()?.warn({ ...toOriginFields(origin), cause }, 'write failed: database storage is full')
     },
     readOnly(cause, origin) {
       counters.readOnly(cause, origin)
-      getLogger()?.info({ ...toOriginFields(origin), cause }, 'no database node takes writes, one was given up')
+      getLogger()?.info({ ...toOriginFields(origin), cause }, 'write failed: all database nodes are read-only')
     },
     nodeUnresponsive(node) {
       counters.nodeUnresponsive(node)
-      getLogger()?.warn({ node }, 'a database node says nothing, its connections are given up')
+      getLogger()?.warn({ node }, 'database node unresponsive, closing its connections')
     }
   }
 }

@@ -28,7 +28,7 @@ export function createLogThrottle(log: FastifyBaseLogger, windowMs = 1000): LogT
     for (const [kind, suppressed] of counts) {
       if (suppressed === 0) counts.delete(kind)
       else {
-        log.warn({ kind, more: suppressed }, 'and more of the kind')
+        log.warn({ kind, more: suppressed }, 'similar log messages suppressed')
         counts.set(kind, 0)
       }
     }

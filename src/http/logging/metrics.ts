@@ -23,20 +23,20 @@ export function createMetrics(serverName: string) {
 
   const durations = new Histogram({
     name: 'carrinho_http_request_duration_seconds',
-    help: 'Time to answer, by method, route and status',
+    help: 'Response time, by method, route and status',
     labelNames: ['method', 'route', 'status'] as const,
     buckets: [0.002, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10],
     registers
   })
   const pruned = new Counter({
     name: 'carrinho_pruned_rows_total',
-    help: 'Rows past their time that this server deleted',
+    help: 'Expired rows deleted by this server',
     registers
   })
 
   const unknownResolved = new Counter({
     name: 'carrinho_unknown_commits_resolved_total',
-    help: 'Writes whose outcome was unknown and was settled by running them again under their key',
+    help: 'Writes whose outcome was unknown and was resolved by retrying with the same idempotency key',
     registers
   })
 
@@ -44,7 +44,7 @@ export function createMetrics(serverName: string) {
     retried: createLabelledCounter(
       'cause',
       'carrinho_database_retries_total',
-      'Units of work and reads that were run again, by cause'
+      'Retried transactions and reads, by cause'
     ),
     unknownOutcomeResolved: () => unknownResolved.inc(),
     connectionOpened: createLabelledCounter(
@@ -55,32 +55,32 @@ export function createMetrics(serverName: string) {
     connectionDiscarded: createLabelledCounter(
       'reason',
       'carrinho_database_connections_discarded_total',
-      'Connections thrown away, by reason'
+      'Connections discarded, by reason'
     ),
     connectionChecked: createLabelledCounter(
       'result',
       'carrinho_database_connection_checks_total',
-      'Connections that were asked for a sign of life before they were used, by result'
+      'Connections pinged before use, by result'
     ),
     causalReadTimedOut: createLabelledCounter(
       'node',
       'carrinho_causal_reads_timed_out_total',
-      'Reads whose database node had not caught up in time with what was acknowledged before, by node'
+      'Reads that timed out waiting for the database node to apply earlier commits, by node'
     ),
     storageFull: createLabelledCounter(
       'cause',
       'carrinho_storage_full_total',
-      'Writes given up because no database node had room, by cause'
+      'Writes that failed because no database node had disk space, by cause'
     ),
     readOnly: createLabelledCounter(
       'cause',
       'carrinho_read_only_total',
-      'Writes given up because no database node took any, by cause'
+      'Writes that failed because all database nodes were read-only, by cause'
     ),
     nodeUnresponsive: createLabelledCounter(
       'node',
       'carrinho_database_silent_nodes_total',
-      'Times a database node stopped answering and its connections were given up, by node'
+      'Times a database node became unresponsive and its connections were closed, by node'
     )
   }
 
@@ -107,7 +107,7 @@ export function registerMetrics(
   })
   new Gauge({
     name: 'carrinho_siblings',
-    help: 'Addresses of other web servers, seen in the last ten minutes, which are asked for their database when it falls silent here',
+    help: 'Addresses of peer web servers seen in the last ten minutes, which are queried when the database is unreachable from this server',
     registers,
     collect() {
       this.set(serverState.peerCount)
@@ -136,12 +136,12 @@ export function registerMetrics(
     })
   addCollectedCounter(
     'carrinho_causal_reads_total',
-    'Reads that see what was acknowledged before on any node: on Galera they wait for it, behind pgpool they stay on the primary',
+    'Reads that see all earlier commits on any node: on Galera they wait for them, behind pgpool they stay on the primary',
     () => dialect.causalReads.total
   )
   addCollectedCounter(
     'carrinho_causal_read_seconds_total',
-    'Time of these reads, the wait included',
+    'Time spent in causal reads, including the wait',
     () => dialect.causalReads.ms / 1000
   )
 

@@ -117,7 +117,7 @@ export function registerRequestContext(
           ms: Math.round(reply.elapsedTime * 10) / 10,
           ...(roundTrips > 0 ? { db: { node, ms: Math.round(databaseMs * 10) / 10, roundTrips } } : {})
         },
-        'answered'
+        'request completed'
       )
     // What is refused may be refused a thousand times a second.
     if ((status >= 400 && status < 500) || status === 503 || status === 504)

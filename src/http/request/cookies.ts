@@ -99,7 +99,7 @@ export interface Signer {
 
 export function createSigner(keys: (string | Buffer)[]): Signer {
   const [currentKey] = keys
-  if (currentKey === undefined) throw new Error('nothing to sign with')
+  if (currentKey === undefined) throw new Error('no signing key')
   const computeSignature = (text: string, key: string | Buffer) =>
     createHmac('sha256', key).update(text).digest('base64url')
   return {

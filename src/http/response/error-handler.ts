@@ -33,7 +33,7 @@ export function createFailureLogger(logThrottled: LogThrottle): (raw: unknown, r
   return (raw, request) => {
     const error = toAppError(raw)
     request.errorCode = error.code
-    const write = () => request.log.error({ err: error.cause ?? raw, code: error.code }, 'failed')
+    const write = () => request.log.error({ err: error.cause ?? raw, code: error.code }, 'request failed')
     if (error.statusCode === 503 || error.statusCode === 504) {
       // Without a cause nothing failed: there was too much to do.
       if (error.cause !== undefined) logThrottled(error.code, write)

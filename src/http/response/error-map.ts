@@ -103,6 +103,6 @@ export const getProblemParams = (code: ProblemCode): MessageParams =>
 /** What the API answers. @param current how it is now, for who did not know */
 export function problemForReason(reason: RejectionReason, current?: object): Problem {
   const { problem, params }: ErrorMapEntry = ERROR_MAP[reason]
-  if (problem === undefined) throw new Error(`${reason} is no answer of the API`)
+  if (problem === undefined) throw new Error(`${reason} has no API problem code`)
   return new Problem(problem, { ...(params && { params }), ...(current && { current }) })
 }

@@ -44,7 +44,7 @@ export function handleSocketError(
   }
   const status = getStatus(error.code)
   const fields = { status, code: error.code, address: socket.remoteAddress }
-  logThrottled(`${status} ${error.code}`, () => log.info(fields, 'refused at the socket'))
+  logThrottled(`${status} ${error.code}`, () => log.info(fields, 'rejected request at the socket level'))
   // After the head of another answer it would be taken for a part of that.
   const pendingResponse = (socket as Socket & { _httpMessage?: OutgoingMessage })._httpMessage
   if (!socket.writable || pendingResponse?.headersSent) {

@@ -74,7 +74,9 @@ export async function watchPictureFolder({
 
   // The mark stays, because the row stays too if the database is slow or away.
   const deregister = () =>
-    store.pictures.removeFolder(store.createJobSession('looking for files', DEREGISTER_TIMEOUT_MS), id).catch(() => {})
+    store.pictures
+      .removeFolder(store.createJobSession('checking picture folder', DEREGISTER_TIMEOUT_MS), id)
+      .catch(() => {})
 
   try {
     // The folder comes first, so that an unusable one is refused even while the database is away.
@@ -94,7 +96,7 @@ export async function watchPictureFolder({
   if (unseen.length > 0) {
     await deregister()
     throw new ConfigError([
-      `FILES_DIR: ${folder.path} is not the folder that ${unseen.join(', ')} keeps pictures in (its mark is not there), expects the same for all servers`
+      `FILES_DIR: ${folder.path} is not shared with ${unseen.join(', ')} (marker file not found), expects the same folder for all servers`
     ])
   }
 
@@ -164,7 +166,8 @@ async function isRunning(store: Store, id: string, seenAt: number): Promise<bool
   return false
 }
 
-const createCheckSession = (store: Store): DbSession => store.createJobSession('looking for files', QUERY_TIMEOUT_MS)
+const createCheckSession = (store: Store): DbSession =>
+  store.createJobSession('checking picture folder', QUERY_TIMEOUT_MS)
 
 /** Errors that mean a wrong setting, not an outage. */
 const CONFIG_ERROR_CODES = new Set(['ENOENT', 'ENOTDIR', 'EACCES', 'EPERM', 'EROFS', 'ENAMETOOLONG'])

@@ -102,5 +102,5 @@ export const createShopOrderUpdater =
           if (!db.isDuplicate(error)) throw error
         }
       }
-      throw new Error('others write this order all the time')
+      throw new Error('shop order update failed: too many concurrent writes')
     })

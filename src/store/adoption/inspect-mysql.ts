@@ -43,7 +43,7 @@ export async function inspectMysqlSchema(run: RawQueryRunner): Promise<SchemaIns
     repairs.push(...drops)
     if (table.engine !== 'InnoDB') {
       addRepair(
-        `${legacy.name} was a table of ${table.engine}`,
+        `${legacy.name} used the storage engine ${table.engine}`,
         'engine = InnoDB row_format = dynamic transactional = default'
       )
     } else if (['Compact', 'Redundant'].includes(table.rowFormat)) {
@@ -63,7 +63,7 @@ export async function inspectMysqlSchema(run: RawQueryRunner): Promise<SchemaIns
     if (!id.isAutoIncrement || isNarrow || !hasPrimaryKey) {
       const type = isNarrow ? 'int' : id.type
       addRepair(
-        `${legacy.name}.${legacy.idColumn} did not number new rows by itself, with room for all`,
+        `${legacy.name}.${legacy.idColumn} was not an auto-increment primary key of type int or wider`,
         `modify column ${legacy.idColumn} ${type} not null auto_increment${hasPrimaryKey ? '' : `, add primary key (${legacy.idColumn})`}`
       )
     }
@@ -92,14 +92,14 @@ export async function inspectMysqlSchema(run: RawQueryRunner): Promise<SchemaIns
     const key = table.charsets.get('email_key')
     if (key && (nonUtf8Column || key.collation !== KEY_COLLATION)) {
       addRepair(
-        `clientes.email_key was compared by ${nonUtf8Column ? 'no fixed order' : key.collation}`,
+        `clientes.email_key had the wrong collation: ${nonUtf8Column ? 'unspecified' : key.collation}`,
         `modify column email_key varchar(255) character set utf8mb4 collate ${KEY_COLLATION} null`
       )
     }
     const uid = table.charsets.get('uid')
     if (uid && (nonUtf8Column || uid.collation !== 'ascii_bin')) {
       addRepair(
-        `compras.uid was compared by ${nonUtf8Column ? 'no fixed order' : uid.collation}`,
+        `compras.uid had the wrong collation: ${nonUtf8Column ? 'unspecified' : uid.collation}`,
         'modify column uid varchar(43) character set ascii collate ascii_bin null'
       )
     }
@@ -125,7 +125,7 @@ async function inspectIntegerColumn(
       )
   if (invalidCount > 0) {
     blockers.push(
-      `compras.${name} has the type ${column.type} and ${invalidCount} row(s) that are no whole number: select * from compras where trim(${name}) not regexp '^[+-]?[0-9]{1,9}([.]0*)?$'`
+      `compras.${name} has the type ${column.type} and ${invalidCount} row(s) with a non-integer value: select * from compras where trim(${name}) not regexp '^[+-]?[0-9]{1,9}([.]0*)?$'`
     )
     return
   }

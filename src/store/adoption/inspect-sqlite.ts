@@ -24,7 +24,7 @@ export async function inspectSqliteSchema(run: RawQueryRunner): Promise<SchemaIn
     // Only INTEGER, in full, makes it the row's own number, which SQLite gives.
     if (id?.type !== 'integer' || table.primaryKey.join() !== legacy.idColumn) {
       blockers.push(
-        `${legacy.name}.${legacy.idColumn} does not number new rows by itself: make the table anew with ${legacy.idColumn} integer primary key, and copy the rows over`
+        `${legacy.name}.${legacy.idColumn} does not generate ids: recreate the table with ${legacy.idColumn} integer primary key, and copy the rows over`
       )
       continue
     }

@@ -77,7 +77,7 @@ export function findCommonBlockers(tables: TableInfo[], quote: (name: string) =>
     const caseVariant = table ? undefined : tables.find(({ name }) => name.toLowerCase() === legacy.name)
     if (caseVariant) {
       blockers.push(
-        `there is a table ${caseVariant.name}, which is another one than ${legacy.name}: alter table ${quote(caseVariant.name)} rename to ${quote(legacy.name)}`
+        `the table ${caseVariant.name} differs in case from the expected ${legacy.name}: alter table ${quote(caseVariant.name)} rename to ${quote(legacy.name)}`
       )
     }
     if (table) blockers.push(...findLegacyTableBlockers(table, legacy, quote))
@@ -90,7 +90,7 @@ export function findCommonBlockers(tables: TableInfo[], quote: (name: string) =>
     const table = tables.find(other => other.name === name)
     if (!table || firstColumns.every(column => findColumn(table, column))) continue
     blockers.push(
-      `there is a table ${name} of another program (without the column ${firstColumns.find(column => !findColumn(table, column))}), which carrinho needs for itself: alter table ${quote(name)} rename to ${quote(`${name}_old`)}, or give carrinho a database of its own`
+      `the table ${name} belongs to another application (without the column ${firstColumns.find(column => !findColumn(table, column))}), but carrinho needs that name: alter table ${quote(name)} rename to ${quote(`${name}_old`)}, or give carrinho a database of its own`
     )
   }
   return blockers
@@ -98,7 +98,7 @@ export function findCommonBlockers(tables: TableInfo[], quote: (name: string) =>
 
 function findLegacyTableBlockers(table: TableInfo, legacy: LegacyTable, quote: (name: string) => string): string[] {
   const alter = `alter table ${quote(table.name)}`
-  if (table.kind !== 'table') return [`${table.name} is no table of rows (a view?), expects one that can be written to`]
+  if (table.kind !== 'table') return [`${table.name} is not an ordinary table (a view?), expects a writable table`]
   const blockers: string[] = []
   const requiredColumns = [legacy.idColumn, ...legacy.textColumns, ...legacy.integerColumns]
   for (const name of requiredColumns) {
@@ -113,14 +113,14 @@ function findLegacyTableBlockers(table: TableInfo, legacy: LegacyTable, quote: (
       blockers.push(`${table.name} has no column ${name}: ${alter} add column ${quote(name)} ${type}`)
     } else if (column.isGenerated) {
       blockers.push(
-        `${table.name}.${name} is a generated column, which nothing can be written to: ${alter} drop column ${quote(name)}, then add it as a column of its own`
+        `${table.name}.${name} is a generated column, which is not writable: ${alter} drop column ${quote(name)}, then add it as an ordinary column`
       )
     }
   }
   const id = findColumn(table, legacy.idColumn)
   if (id && !isIntegerColumn(id)) {
     blockers.push(
-      `${table.name}.${legacy.idColumn} has the type ${id.type}, expects whole numbers: give the rows numbers from 1 up in a column of the type integer with that name`
+      `${table.name}.${legacy.idColumn} has the type ${id.type}, expects integers: replace it with an integer column of that name, numbered from 1`
     )
   }
   if (table.primaryKey.length > 0 && table.primaryKey.join() !== legacy.idColumn) {
@@ -140,13 +140,13 @@ function findLegacyTableBlockers(table: TableInfo, legacy: LegacyTable, quote: (
       continue
     }
     blockers.push(
-      `${table.name}.${column.name} must have a value (${column.type} not null, without a default), which carrinho does not know, so that no row could be added: let it be null or give it a default`
+      `${table.name}.${column.name} must have a value (${column.type} not null, without a default), which carrinho cannot supply, so inserts would fail: make it nullable or give it a default`
     )
   }
   for (const { name, columns, dropStatement } of table.uniqueIndexes) {
     if (dropStatement !== undefined || columns.includes(legacy.idColumn)) continue
     blockers.push(
-      `the unique index ${name} on ${table.name} (${columns.join(', ')}) would keep people out, and something else needs it: drop what refers to it, and the index`
+      `the unique index ${name} on ${table.name} (${columns.join(', ')}) would reject valid rows, and cannot be dropped automatically: drop whatever depends on it, then the index`
     )
   }
   return blockers
@@ -165,12 +165,12 @@ export function findIdBlockers(table: string, id: string, ids: IdStats, hasPrima
   const blockers: string[] = []
   if (!hasPrimaryKey && ids.distinct < ids.rows) {
     blockers.push(
-      `${table}.${id} has ${ids.rows - ids.distinct} row(s) with an id that is missing or there twice: give each a number of its own (select ${id}, count(*) from ${table} group by ${id} having count(*) > 1 or ${id} is null)`
+      `${table}.${id} has ${ids.rows - ids.distinct} row(s) with a missing or duplicate id: give each a unique id (select ${id}, count(*) from ${table} group by ${id} having count(*) > 1 or ${id} is null)`
     )
   }
   if (Math.max(ids.max, nextId - 1) > MAX_ROW_ID - MIN_FREE_IDS) {
     blockers.push(
-      `${table} has used up its ids: the highest is ${ids.max}${nextId - 1 > ids.max ? `, the next ${nextId}` : ''}, and none above ${MAX_ROW_ID} can be given. Give the rows with the highest ids lower ones that are free (in compras.id_cliente, too), then set the counter back behind the highest that is left`
+      `${table} has used up its ids: the highest is ${ids.max}${nextId - 1 > ids.max ? `, the next ${nextId}` : ''}, and none above ${MAX_ROW_ID} can be issued. Move the rows with the highest ids to free lower ids (in compras.id_cliente, too), then reset the counter to follow the highest remaining id`
     )
   }
   return blockers

@@ -11,7 +11,7 @@ export const planUniqueIndexDrops = (
   uniqueIndexes.flatMap(({ name, columns, dropStatement }) =>
     columns.includes(idColumn) || dropStatement === undefined
       ? []
-      : { statement: dropStatement, note: `${name} let each ${columns.join(', ')} of ${table} be there once only` }
+      : { statement: dropStatement, note: `${name} was a unique index on ${table} (${columns.join(', ')})` }
   )
 
 /** Replaces the column's nulls with `value`, a SQL literal. */

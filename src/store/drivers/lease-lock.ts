@@ -81,7 +81,7 @@ async function acquireLease(
     if (!hasReported && now > startedAt + REPORT_WAIT_AFTER_MS) {
       hasReported = true
       report(
-        `waiting for another migration (schema_lock): this one begins when that ends, or ${LEASE_MS / 1000} s after its last sign of life`
+        `waiting for another migration (schema_lock): this one begins when that ends, or ${LEASE_MS / 1000} s after its last heartbeat`
       )
     }
     await new Promise<void>(resolve => clock.after(POLL_INTERVAL_MS, resolve))

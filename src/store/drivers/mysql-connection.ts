@@ -135,7 +135,7 @@ class MysqlConnection extends ServerConnection {
     )
     if (wrongCharsets.length > 0) {
       const charsets = wrongCharsets.map(([name, value]) => `${name} ${value}`).join(', ')
-      throw new NoConnection('connect', `the connection does not speak utf8mb4, which would garble text: ${charsets}`)
+      throw new NoConnection('connect', `the connection does not use utf8mb4, which would garble text: ${charsets}`)
     }
     const inGalera = variables.get('wsrep_on') === 'ON'
     this.node = (inGalera && variables.get('wsrep_node_name')) || variables.get('hostname') || this.node

@@ -103,6 +103,6 @@ export function explainUnsupportedAuth(error: unknown): Error | undefined {
     (code === 'MYSQL_CLEAR_PASSWORD_NOT_ENABLED' ? 'mysql_clear_password' : undefined)
   if (plugin === undefined) return undefined
   return new UnsupportedAuthError(
-    `the account logs in with ${plugin}, which carrinho does not know. As the server's administrator: alter user … identified via mysql_native_password using password('…')`
+    `the account logs in with ${plugin}, which carrinho does not support. As the server's administrator: alter user … identified via mysql_native_password using password('…')`
   )
 }

@@ -34,7 +34,7 @@ export async function openMysqlLink(database: ServerDatabaseConfig, limits: Data
     const version = String(rows[0]?.[1])
     // Settings of the session and `add column if not exists`, which migrations use, are MariaDB's alone.
     if (!version.includes('MariaDB')) {
-      throw new NoConnection('connect', `the server is MySQL or another relative (${version}), expects MariaDB`)
+      throw new NoConnection('connect', `the server is MySQL or another variant (${version}), expects MariaDB`)
     }
     assertSupportedServerVersion('MariaDB', version)
     return link
@@ -119,7 +119,7 @@ export const awaitDriverResult = (
       // What has a SQL state is the server's own; everything else means the connection broke.
       if (error) reject(error.sqlState === undefined ? new ConnectionLost(error) : error)
       else if (Array.isArray(result)) resolve({ rows: result as unknown[][], affectedRows: 0 })
-      else if (isSelect) reject(new ConnectionLost(new Error('a SELECT was answered without rows')))
+      else if (isSelect) reject(new ConnectionLost(new Error('a SELECT returned no result set')))
       else {
         const { affectedRows, insertId } = result as ResultSetHeader
         resolve({ rows: [], affectedRows, insertId })

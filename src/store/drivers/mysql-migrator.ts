@@ -55,7 +55,7 @@ async function withConnections<R>(
   } catch (error) {
     if (!isLockWaitTimeout(error)) throw error
     throw new CliError(
-      `another program has held on to a table or row for ${LOCK_TIMEOUT_SECONDS} s (show processlist tells which): try again when it has let go`
+      `another client has held a table or row lock for ${LOCK_TIMEOUT_SECONDS} s (see show processlist): try again when it is released`
     )
   } finally {
     for (const { socket } of opened) socket.destroy()

@@ -61,7 +61,7 @@ async function open(database: ServerDatabaseConfig, limits: DatabaseLimits, onPr
     await connection.setTimeouts(limits)
     const { role } = await connection.fetchNodeInfo(limits.connectMs)
     // pgpool sends even these statements to a standby while it has no primary, for a second or two as it makes up its mind.
-    if (onPrimary && role === 'standby') throw new Error(`${connection.node} is a standby, whose reads may be old`)
+    if (onPrimary && role === 'standby') throw new Error(`${connection.node} is a standby, whose reads may be stale`)
     await connection.check(limits.connectMs)
     return connection
   } catch (error) {
@@ -174,7 +174,7 @@ class PostgresConnection extends ServerConnection {
             reject(isSqlState(code) ? error : new ConnectionLost(error))
           } else if (result.rows.length === 0 && result.command !== 'SELECT' && SELECT_PATTERN.test(text)) {
             // This answers some other statement. Taking it for an empty result would sign people out.
-            reject(new ConnectionLost(new Error('a SELECT was answered without rows')))
+            reject(new ConnectionLost(new Error('a SELECT returned no result set')))
           } else resolve({ rows: result.rows, affectedRows: result.rowCount ?? 0 })
         }
       )
@@ -210,7 +210,7 @@ class PostgresConnection extends ServerConnection {
     )
     const [name, address, inRecovery, version, encoding] = rows[0] ?? []
     if (encoding !== 'UTF8') {
-      throw new NoConnection('connect', `the connection does not speak UTF8, which would garble text: ${encoding}`)
+      throw new NoConnection('connect', `the connection does not use UTF8, which would garble text: ${encoding}`)
     }
     assertSupportedServerVersion('PostgreSQL', String(version))
     this.node = String(name || address || this.node)

@@ -104,6 +104,6 @@ export function explainUnsupportedAuth(error: unknown): Error | undefined {
   const kind = /Unknown authenticationOk message type (\d+)/.exec(readDriverErrorField(error, 'message'))?.[1]
   if (kind === undefined) return undefined
   return new UnsupportedAuthError(
-    `the server asks for a login with ${UNSUPPORTED_AUTH_METHODS[kind] ?? `number ${kind}`}, which carrinho does not know. In its pg_hba.conf, for this account: scram-sha-256`
+    `the server requires a login with ${UNSUPPORTED_AUTH_METHODS[kind] ?? `number ${kind}`}, which carrinho does not support. In its pg_hba.conf, for this account: scram-sha-256`
   )
 }

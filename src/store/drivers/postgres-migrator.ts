@@ -67,7 +67,7 @@ async function withConnection<R>(
   } catch (error) {
     if (!isLockTimeout(error)) throw error
     throw new CliError(
-      'another program has held on to a table for a minute, or another migration for ten (pg_stat_activity tells which): try again when it has let go'
+      'another client has held a table lock for a minute, or another migration has run for ten (see pg_stat_activity): try again when the lock is released'
     )
   } finally {
     connection.destroy()

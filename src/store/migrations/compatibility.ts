@@ -49,7 +49,7 @@ export function explainSchemaTooNew(
   )
   if (!blocking) return undefined
   const serves = blocking.serves === null ? 'no older release' : `releases from ${blocking.serves} on`
-  return `the schema is at version ${getLatestVersion(applied)}, and ${blocking.name} serves ${serves}: use a newer carrinho than ${ownRelease}`
+  return `the schema is at version ${getLatestVersion(applied)}, and ${blocking.name} supports ${serves}: use a newer carrinho than ${ownRelease}`
 }
 
 /** What another release applied, and this one does not know. */

@@ -34,7 +34,7 @@ export function parseMigration(file: string, text: string): Migration {
     throw new Error(`${file}: expects "-- serves: " and a release, as in 0.2.0`)
   }
   if (kind === 'contract' && serves === null) {
-    throw new Error(`${file}: a contract step says with "-- serves: " which releases do without what it takes away`)
+    throw new Error(`${file}: a contract migration needs "-- serves: " with the oldest release that works after it`)
   }
   return {
     version: Number.parseInt(file, 10),

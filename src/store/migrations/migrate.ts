@@ -117,7 +117,9 @@ async function applyMigrations(
       continue
     }
     if (servers.length > 0) {
-      report(`${name} serves releases from ${serves ?? RELEASE_VERSION} on: ${servers.join(', ')} can serve no more`)
+      report(
+        `${name} requires release ${serves ?? RELEASE_VERSION} or newer: ${servers.join(', ')} can no longer serve`
+      )
     }
     for (const statement of statements) await run(statement)
     // Every part is ours: a number, a name and a release from a file, and the clock.

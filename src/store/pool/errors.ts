@@ -12,7 +12,7 @@ export class NoConnection extends Error {
 /** The node did not answer a statement in time; its connection was destroyed. */
 export class StatementTimeout extends Error {
   constructor(ms: number) {
-    super(`no answer within ${Math.round(ms)} ms`)
+    super(`no response within ${Math.round(ms)} ms`)
     this.name = 'StatementTimeout'
   }
 }

@@ -39,8 +39,8 @@ describe('a new password', () => {
 
   test('is none of the thousands that are both common and long enough, each of them looked up', () => {
     const words = readFileSync(join(REPO_ROOT, 'resources/common-passwords.txt'), 'utf8').split('\n').filter(Boolean)
-    assert.ok(words.length >= 3000, 'ASVS 6.2.4 asks for 3000')
-    assert.deepEqual(words, [...new Set(words)].sort(), 'sorted, each once')
+    assert.ok(words.length >= 3000, 'ASVS 6.2.4 requires 3000')
+    assert.deepEqual(words, [...new Set(words)].sort(), 'the list must be sorted and unique')
     for (const word of words) {
       assert.ok([...word].length >= 8, `${word} is too short to be chosen anyway`)
       assert.equal(findPasswordWeakness(word, ana), 'field.passwordCommon', word)
@@ -90,7 +90,7 @@ describe('a new password', () => {
     assert.equal(
       findPasswordWeakness('ana 482197356041', { name: 'Ana', email: 'ana@example.org' }),
       undefined,
-      'its digits are its own'
+      'a long run of digits beside the name is accepted'
     )
   })
 })

@@ -41,7 +41,7 @@ describe('a wrong value', () => {
     assert.equal(lines.length, Object.keys(invalidVariables).length, stderr)
     assert.match(stderr, /70000/)
     assert.ok(!lines.some(line => line.includes('short') && !line.includes('too short')))
-    assert.deepEqual(await readdir(DATA_DIR), [], 'nothing was made')
+    assert.deepEqual(await readdir(DATA_DIR), [], 'no file was created')
   })
 
   test('of each variable names it, and a right one does not', () => {

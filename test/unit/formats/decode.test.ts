@@ -15,11 +15,11 @@ describe('a file’s bytes', () => {
     )
     for (const [name, bytes] of Object.entries({
       'UTF-8': Buffer.from(text),
-      'UTF-8 with a mark': Buffer.from(`\ufeff${text}`),
-      'UTF-16': Buffer.concat([Buffer.from([0xff, 0xfe]), utf16]),
-      'UTF-16, the other way': Buffer.concat([Buffer.from([0xfe, 0xff]), swapBytes(utf16)]),
-      'UTF-16 without a mark': utf16,
-      'UTF-16, the other way without a mark': swapBytes(utf16),
+      'UTF-8 with BOM': Buffer.from(`\ufeff${text}`),
+      'UTF-16LE with BOM': Buffer.concat([Buffer.from([0xff, 0xfe]), utf16]),
+      'UTF-16BE with BOM': Buffer.concat([Buffer.from([0xfe, 0xff]), swapBytes(utf16)]),
+      'UTF-16LE': utf16,
+      'UTF-16BE': swapBytes(utf16),
       'Windows-1252': windows
     })) {
       assert.deepEqual(await decodeFile(bytes), { text }, name)

@@ -22,57 +22,57 @@ function listAfter(existing: ItemContent[], added: ItemContent[]): string[] {
 describe('adding what is on the list already', () => {
   const cases: [title: string, existing: ItemContent[], added: ItemContent[], after: string[]][] = [
     [
-      'adds up at the same shop',
+      'sums quantities for the same name and shop',
       [item('Leite', { shop: 'Lidl' })],
       [item('leite', { shop: 'LÍDL' })],
       ['2 Leite @Lidl']
     ],
     [
-      'adds up with whichever apostrophe it is written',
+      'ignores the kind of apostrophe',
       [item("Kellogg's", { shop: 'Kellogg’s' })],
       [item('Kellogg’s', { shop: 'Kellogg´s' })],
       ["2 Kellogg's @Kellogg’s"]
     ],
     [
-      'at the same shops, in whatever order',
+      'ignores the order of shops',
       [item('Leite', { shop: 'Lidl, Aldi' })],
       [item('Leite', { shop: 'aldi,lidl' })],
       ['2 Leite @Lidl, Aldi']
     ],
     [
-      'is another row at another shop',
+      'keeps a separate row for a different shop',
       [item('Leite', { shop: 'Lidl' })],
       [item('Leite', { shop: 'Aldi' })],
       ['1 Leite @Lidl', '1 Leite @Aldi']
     ],
-    ['adds up where the addition names no shop', [item('Leite', { shop: 'Lidl' })], [item('Leite')], ['2 Leite @Lidl']],
-    ['gives its shop to a row without one', [item('Leite')], [item('Leite', { shop: 'Lidl' })], ['2 Leite @Lidl']],
+    ['merges an addition without a shop', [item('Leite', { shop: 'Lidl' })], [item('Leite')], ['2 Leite @Lidl']],
+    ['sets the shop on a row that has none', [item('Leite')], [item('Leite', { shop: 'Lidl' })], ['2 Leite @Lidl']],
     [
-      'takes the row of its shop before one without',
+      'prefers the row with the same shop to one without',
       [item('Leite'), item('Leite', { shop: 'Lidl' })],
       [item('Leite', { shop: 'Lidl' }), item('Leite')],
       ['2 Leite', '2 Leite @Lidl']
     ],
     [
-      'comes back from the basket with what was asked for',
+      'unticks a ticked row and replaces its quantity',
       [item('Leite', { doneAt: 5, thousandths: 9000 })],
       [item('Leite'), item('Leite')],
       ['2 Leite']
     ],
     [
-      'leaves the basket alone where the same is still to buy',
+      'prefers an unticked row to a ticked one',
       [item('Leite', { doneAt: 5 }), item('Leite')],
       [item('Leite')],
       ['x 1 Leite', '2 Leite']
     ],
     [
-      'does not tick what is to buy, when it comes ticked off',
+      'does not merge a ticked addition into an unticked row',
       [item('Leite')],
       [item('Leite', { doneAt: 7 })],
       ['1 Leite', 'x 1 Leite']
     ],
     [
-      'adds up in the basket, and stays there for another line of the same text',
+      'merges a ticked addition into a ticked row, which a later line does not untick',
       [item('Leite', { doneAt: 5 })],
       [item('Leite', { doneAt: 7 }), item('Leite')],
       ['x 2 Leite', '1 Leite']
@@ -116,18 +116,14 @@ describe('adding what is on the list already', () => {
     assert.equal(sum('1 Caixa', '1 caixa'), '2 Caixas')
     assert.equal(sum('2 Caixas', '1 CAIXA'), '3 Caixas')
     assert.equal(sum('0.5 caixa', '0.5 caixas'), '1 caixa')
-    assert.equal(sum('3 caixas x', '1 caixas'), '1 caixa', 'back from the basket with what was asked for')
+    assert.equal(sum('3 caixas x', '1 caixas'), '1 caixa', 'a ticked row takes the added quantity')
     assert.equal(sum('1 garrafao', '2 garrafões'), '3 garrafões')
     assert.equal(sum('1 dúzia', '2 duzias'), '3 dúzias')
     assert.equal(sum('1 box', '2 boxes'), '3 boxes')
     assert.equal(sum('1 caja', '2 cajas'), '3 cajas')
     assert.equal(sum('1 pacote', '2 pacotes', '1 pacote'), '4 pacotes')
-    assert.equal(sum('1 caixa', '1 caja'), '1 caixa, 1 caja', 'no unit is another language’s')
-    assert.equal(
-      sum('1 palete', '2 paletes'),
-      '1 palete, 2 paletes',
-      'a word of one’s own is compared as it is written'
-    )
+    assert.equal(sum('1 caixa', '1 caja'), '1 caixa, 1 caja', 'units of different languages do not merge')
+    assert.equal(sum('1 palete', '2 paletes'), '1 palete, 2 paletes', 'an unknown unit is compared literally')
     assert.equal(sum('1 kg', '2 kg'), '3 kg')
     assert.equal(sum('1 ', '2 '), '3')
   })

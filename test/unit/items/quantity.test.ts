@@ -130,7 +130,7 @@ describe('a unit', () => {
     '': ['', '  ', 'un', 'Unid.', 'unidades', 'x']
   }
   for (const [unit, words] of Object.entries(aliases)) {
-    test(`is ${unit ? `“${unit}”` : 'none'} from ${words.map(word => `“${word}”`).join(', ')}`, () => {
+    test(`normalises to ${unit ? `“${unit}”` : 'none'} from ${words.map(word => `“${word}”`).join(', ')}`, () => {
       for (const word of words) assert.deepEqual(parseUnitField(word), { value: unit }, word)
     })
   }

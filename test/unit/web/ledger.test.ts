@@ -30,24 +30,24 @@ describe('comparing what was acknowledged with the list', () => {
     const list = rows('a', 'b').map(row => ({ ...row, done: row.tipo === 'b' }))
     const { verdict, present } = compareWritesWithList(['a', 'b'], [], [], list)
     assert.deepEqual([verdict, present], ['good', 2])
-    assert.equal(compareWritesWithList(['a', 'b'], ['b'], [], list).verdict, 'bad', 'also when it should be gone')
+    assert.equal(
+      compareWritesWithList(['a', 'b'], ['b'], [], list).verdict,
+      'bad',
+      'a ticked item that was removed counts as resurrected'
+    )
   })
 
   test('proves nothing while nothing has to be there', () => {
     assert.equal(compareWritesWithList([], [], [], []).verdict, 'nothing')
-    assert.equal(compareWritesWithList(['a'], ['a'], [], []).verdict, 'nothing', 'all of it was removed')
-    assert.equal(
-      compareWritesWithList([], [], ['a'], rows('a')).verdict,
-      'nothing',
-      'what is there was never acknowledged'
-    )
-    assert.equal(compareWritesWithList(['a'], [], ['a'], []).verdict, 'nothing', 'its removal is under way')
+    assert.equal(compareWritesWithList(['a'], ['a'], [], []).verdict, 'nothing', 'every item was removed')
+    assert.equal(compareWritesWithList([], [], ['a'], rows('a')).verdict, 'nothing', 'the item was never acknowledged')
+    assert.equal(compareWritesWithList(['a'], [], ['a'], []).verdict, 'nothing', 'the removal is in flight')
   })
 
   test('names what is lost', () => {
     const result = compareWritesWithList(['a', 'b'], [], [], rows('a'))
     assert.deepEqual([result.verdict, result.lost, result.acknowledged, result.present], ['bad', ['b'], 2, 1])
-    assert.equal(compareWritesWithList(['a'], [], [], []).verdict, 'bad', 'also when the whole list is')
+    assert.equal(compareWritesWithList(['a'], [], [], []).verdict, 'bad', 'the whole list is lost')
   })
 
   test('names what is there twice, also of what is in doubt', () => {
@@ -89,7 +89,7 @@ describe("a ledger's book", () => {
     const book = createLedger('p')
     write(book, 'add', 'p 1')
     book.pending = { kind: 'add', item: 'p 2', tries: 0, fields: {} }
-    assert.equal(reconcileLedger(book, rows('p 1', 'p 2')).verdict, 'bad', 'nobody has sent it yet')
+    assert.equal(reconcileLedger(book, rows('p 1', 'p 2')).verdict, 'bad', 'the write has not been sent yet')
     book.pending.tries = 1
     assert.equal(reconcileLedger(book, rows('p 1', 'p 2')).verdict, 'good')
     assert.equal(reconcileLedger(book, rows('p 1')).verdict, 'good')
@@ -130,7 +130,7 @@ describe("a ledger's book", () => {
     }
     assert.ok(
       !findRemovableItems(book, list).some(row => row.tipo === 'p 9'),
-      'removing it would hide that it was there'
+      'removing the row would hide the anomaly'
     )
   })
 

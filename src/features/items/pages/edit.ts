@@ -188,7 +188,7 @@ export function registerEditItemRoutes(
       }
       if (!('listId' in result)) {
         if (result.status === 'noList') throw notFoundError()
-        throw new Error(`the form was checked, and its item came to ${result.status}`)
+        throw new Error(`unexpected result of a validated edit: ${result.status}`)
       }
       return respond(request, reply, {
         redirectTo: `${list.base}/`,

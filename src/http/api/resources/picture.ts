@@ -7,10 +7,13 @@ import { schemaRef } from '../response-schemas.ts'
 const EXAMPLE_HASH = '3b8f0c52d6f14c0f7c1f0f3a9a1e5a2d6f0b9a7c4d2e1f8a5b6c7d8e9f001122'
 
 const fields = {
-  id: Type.String({ description: 'The SHA-256 of the JPEG that is kept, in hexadecimal digits.' }),
-  type: Type.String({ const: 'image/jpeg', description: 'What is kept of each picture, whatever was sent.' }),
-  url: Type.String({ format: 'uri-reference', description: 'Its path: upright, at most 1,600 pixels on each side.' }),
-  thumbnailUrl: Type.String({ format: 'uri-reference', description: 'The path of a square of 240 pixels.' })
+  id: Type.String({ description: 'The SHA-256 of the stored JPEG, in hexadecimal.' }),
+  type: Type.String({ const: 'image/jpeg', description: 'The stored format, whatever format was uploaded.' }),
+  url: Type.String({
+    format: 'uri-reference',
+    description: 'The path of the picture: upright, at most 1,600 pixels on each side.'
+  }),
+  thumbnailUrl: Type.String({ format: 'uri-reference', description: 'The path of a square thumbnail of 240 pixels.' })
 }
 const EXAMPLE_PICTURE = {
   id: EXAMPLE_HASH,
@@ -29,7 +32,7 @@ type PictureJson = Static<typeof pictureSchema>
 /** As a field of what has pictures. */
 export const picturesFieldSchema = Type.Array(Type.Unsafe<PictureJson>(schemaRef('Picture')), {
   maxItems: MAX_PICTURES_PER_ITEM,
-  description: 'Its pictures, the oldest first.'
+  description: 'The pictures of the item, oldest first.'
 })
 
 const picturesSchema = Type.Object(
@@ -41,11 +44,11 @@ const addedPictureSchema = Type.Object(
   {
     ...fields,
     list: Type.String({ description: 'The id of the list.' }),
-    version: Type.Integer({ description: 'The number of the change, by which it can be undone.' })
+    version: Type.Integer({ description: 'The version of the change, which can be used to undo it.' })
   },
   {
     $id: 'AddedPicture',
-    description: 'A picture, as it was added.',
+    description: 'A picture that was just added.',
     examples: [{ ...EXAMPLE_PICTURE, list: '7', version: 12 }]
   }
 )

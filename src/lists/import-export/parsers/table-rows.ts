@@ -99,12 +99,7 @@ export function parseTable(table: ImportTable, options: ImportOptions): ParsedFi
   let hasAmbiguousNumber = false
 
   const collectItem = (row: readonly string[], getCell: CellGetter, text: string, line: number) => {
-    const {
-      unusedColumns,
-      warning,
-      isAmbiguous,
-      ...item
-    } = parseRowAmount(getCell, notation, delimiter)
+    const { unusedColumns, warning, isAmbiguous, ...item } = parseRowAmount(getCell, notation, delimiter)
     const done = isTicked(getCell('done'))
     if (isAmbiguous) hasAmbiguousNumber = true
     if (warning) reportWarning(text, { key: warning }, line)
